@@ -11,6 +11,7 @@ use crate::{
     model::{
         EnsembleName, EnsemblePage, OperationId, Shared, Viewer,
         access::{CompanyPage, CompanyQuery, CredentialsPage, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
+        alerts::{AlertsPage, ReceiversPage, RulesPage},
         audit::{AuditPage, AuditQuery},
         client::Clients,
         create::CreateForm,
@@ -31,6 +32,8 @@ use crate::{
         pod_template::PodForm,
         search::Found,
         setting::ConfigureForm,
+        status_link::StatusLinksPage,
+        what_if::{WhatIfPage, WhatIfQuery},
         znode::ZnodeQuery,
         znode_change::ZnodeForm,
     },
@@ -74,6 +77,16 @@ pub trait Backend: Send + Sync {
     async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError>;
     /// What is wrong over the fleet.
     async fn list_findings(&self) -> Result<FindingsPage, AppError>;
+    /// What fires in a part of the fleet; everywhere where that is none.
+    async fn list_alerts(&self, scope: String) -> Result<AlertsPage, AppError>;
+    /// The rules of alerts as they are applied there.
+    async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError>;
+    /// Who is told of alerts.
+    async fn list_receivers(&self) -> Result<ReceiversPage, AppError>;
+    /// What a loss of nodes, zones or pods would cost.
+    async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError>;
+    /// The links to an ensemble's status page.
+    async fn list_status_links(&self, name: EnsembleName) -> Result<StatusLinksPage, AppError>;
     /// Objects of ZooKeeper that belong to no ensemble which is shown.
     async fn list_objects(&self) -> Result<ObjectsPage, AppError>;
     /// What has the words, of all that may be seen.

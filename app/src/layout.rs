@@ -48,7 +48,7 @@ pub fn Layout() -> impl IntoView {
     let w = &words().shell;
     state::listen();
     let path = here();
-    let viewer = Resource::new_blocking(move || path.get(), |_| server_fns::get_viewer());
+    let viewer = server_fns::ask(move || path.get(), |_| server_fns::get_viewer());
     let menu = NodeRef::<leptos::html::Details>::new();
     Effect::new(move |was: Option<String>| {
         let path = path.get();

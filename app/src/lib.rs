@@ -28,7 +28,8 @@ pub use crate::state::Company;
 pub async fn hydrate(base: String) -> bool {
     routes::set_base(&base);
     leptos::server_fn::client::set_server_url(routes::base());
-    if words::load().await.is_err() {
+    let shows_fleet = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|found| found.is_some());
+    if futures::future::join(words::load(), async { shows_fleet || words::load_for_pages().await }).await != (true, true) {
         return false;
     }
     let early = state::Early::begin();

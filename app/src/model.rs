@@ -8,29 +8,29 @@ mod state;
 
 pub use change::{
     access::{self, Role, Verb},
-    action, audit, create, object_deed,
+    action, alert, audit, create, object_deed,
     operation::{self, Operation},
     package, plan, pod_template, setting, size, znode_change,
 };
 pub use page::{
-    SavedView, Viewer,
+    SavedView, Viewer, alerts,
     ensemble::{self, EnsemblePage},
-    findings, fleet, live, objects, search, timeline,
+    findings, fleet, live, objects, search, status_link, timeline, what_if,
 };
 pub use state::{
-    Shared, Votes, backup, client, driver, finding,
+    Shared, Votes, backup, client, driver, finding, gauge,
     health::{self, Health},
     heap, image, log, manifest,
     member::{self, Member, MemberState, MyId},
     name::{self, ClusterName, EnsembleName, OperationId},
     no_access, node, owner_trouble, past,
     permission::{self, Permission},
-    quantity,
+    polling, quantity,
     quorum::{self, Cell, Quorum, Strip},
-    release, series,
+    release, selector, series,
     server_fault::{self, ServerFault},
     status::{self, EnsembleStatus},
-    stopped, storage,
+    stopped, storage, survey,
     timestamp::{self, Timestamp},
     underway::{self, Underway},
     znode,

@@ -1,6 +1,8 @@
 //! One file a page; its own parts lie beneath it. A page composes: it asks, follows its stream, and names its parts.
 
 mod access;
+mod alert_rules;
+mod alerts;
 mod apart;
 mod audit;
 mod backups;
@@ -28,6 +30,7 @@ mod package_update;
 mod packages;
 mod pod_template;
 mod publish;
+mod receivers;
 mod repair;
 mod replace;
 mod restart;
@@ -35,11 +38,15 @@ mod scale;
 mod search;
 mod sessions;
 mod start;
+#[cfg(feature = "ssr")]
+mod status;
+mod status_links;
 mod stop;
 mod timeline;
 mod tokens;
 mod upgrade;
 mod views;
+mod what_if;
 mod why;
 mod znode_change;
 mod znode_compare;
@@ -48,7 +55,10 @@ mod znode_search;
 mod znode_usage;
 mod znodes;
 
-pub use apart::*;
-pub use fleet::Fleet;
-pub use login::Login;
+pub use apart::Page;
 pub use not_found::NotFound;
+// No link leads there, and its document has no scripts.
+#[cfg(not(feature = "ssr"))]
+use not_found::NotFound as Status;
+#[cfg(feature = "ssr")]
+use status::Status;

@@ -2,6 +2,7 @@
 
 mod access;
 mod action;
+mod alerts;
 mod backups;
 mod base;
 mod packages;
@@ -20,6 +21,10 @@ pub use access::{
     people, remove_credential, revoke, sessions, token_again, tokens, unbind, why,
 };
 pub use action::action;
+pub use alerts::{
+    acknowledge, alert_rules, alerts, mute_again, mutes, receivers, remove_threshold, revoke_status_link, status, status_links,
+    test_receiver, unmute, what_if,
+};
 pub use backups::{backup, backups, restore_backup, take_snapshot};
 pub use base::{base, below_base, parted, set_base};
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};

@@ -2,12 +2,14 @@
 
 mod access;
 mod account;
+mod alerts;
 mod audit;
 mod configure;
 mod create;
 mod ensemble;
 mod finding;
 mod fleet;
+pub mod json;
 mod logs;
 mod manifest;
 mod objects;
@@ -22,6 +24,7 @@ mod znode;
 
 pub use access::{get_company, get_credentials, get_why, list_people, list_sessions, list_tokens};
 pub use account::get_viewer;
+pub use alerts::{get_alert_rules, list_alerts, list_receivers, list_status_links, what_if};
 pub use audit::list_audit;
 pub use configure::get_configure;
 pub use create::get_create;
@@ -37,5 +40,5 @@ pub use plan::{get_restart, get_upgrade, plan_delete, plan_repair, plan_replace,
 pub use pod_template::get_pod_template;
 pub use search::search;
 pub use timeline::get_timeline;
-pub use told::JsonText;
+pub use told::{Asked, JsonText, ask};
 pub use znode::{compare_znodes, find_znodes, get_backups, get_znode, get_znode_change, get_znode_import, get_znode_usage, list_clients};

@@ -2,6 +2,7 @@
 //! markup. Kubernetes' and ZooKeeper's own sentences are shown as they came.
 
 pub mod access;
+pub mod alerts;
 pub mod audit;
 pub mod backups;
 pub mod clients;
@@ -33,10 +34,12 @@ pub mod replace;
 pub mod restart;
 pub mod search;
 pub mod shell;
+pub mod status;
 pub mod strip;
 pub mod time;
 pub mod timeline;
 pub mod upgrade;
+pub mod what_if;
 mod zh;
 pub mod znode_change;
 pub mod znode_compare;
@@ -48,11 +51,26 @@ pub mod znodes;
 pub use en::ENGLISH;
 pub use language::{COOKIE, Language, language};
 #[cfg(not(feature = "ssr"))]
-pub use loaded::{load, words};
+pub use loaded::{are_there_for_pages, load, load_for_pages, words};
 
-/// One language.
+/// One language. Its own fields are all that the fleet and the frame around it may name: a browser has the others only on other pages.
 pub struct Words {
+    pub what_if: what_if::WhatIfWords,
+    pub fleet: fleet::Fleet,
+    pub health: health::HealthWords,
+    pub search: search::SearchWords,
+    pub shell: shell::Shell,
+    pub strip: strip::StripWords,
+    pub time: time::Time,
+    #[cfg(feature = "ssr")]
+    pages: &'static PageWords,
+}
+
+/// The words of all other pages. They are reached through [`Words`].
+pub struct PageWords {
     pub access: access::AccessWords,
+    pub alerts: alerts::AlertWords,
+    pub status: status::StatusWords,
     pub audit: audit::Audit,
     pub clients: clients::ClientsWords,
     pub configure: configure::Configure,
@@ -61,12 +79,9 @@ pub struct Words {
     pub delete: delete::Delete,
     pub ensemble: ensemble::Ensemble,
     pub finding: finding::Findings,
-    pub fleet: fleet::Fleet,
-    pub health: health::HealthWords,
     pub login: login::Login,
     pub manifest: manifest::ManifestWords,
     pub objects: objects::ObjectsWords,
-    pub search: search::SearchWords,
     pub operation: operation::OperationWords,
     pub operator: operator::OperatorWords,
     pub owner: owner::OwnerWords,
@@ -76,9 +91,6 @@ pub struct Words {
     pub restart: restart::Restart,
     pub publish: publish::Publish,
     pub replace: replace::Replace,
-    pub shell: shell::Shell,
-    pub strip: strip::StripWords,
-    pub time: time::Time,
     pub upgrade: upgrade::UpgradeWords,
     pub znode_change: znode_change::ZnodeChangeWords,
     pub znode_compare: znode_compare::ZnodeCompareWords,
@@ -91,10 +103,31 @@ pub struct Words {
     pub znodes: znodes::Znodes,
 }
 
+#[cfg(feature = "ssr")]
+impl std::ops::Deref for Words {
+    type Target = PageWords;
+
+    fn deref(&self) -> &PageWords {
+        self.pages
+    }
+}
+
 /// The words of the person who reads.
 #[cfg(feature = "ssr")]
 pub fn words() -> &'static Words {
     language().words()
+}
+
+/// The server has them all.
+#[cfg(feature = "ssr")]
+pub const fn are_there_for_pages() -> bool {
+    true
+}
+
+/// The server has them all.
+#[cfg(feature = "ssr")]
+pub fn load_for_pages() -> impl Future<Output = bool> {
+    std::future::ready(true)
 }
 
 #[cfg(test)]

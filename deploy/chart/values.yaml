@@ -58,6 +58,8 @@ ingress:
 metrics:
   enabled: false
   serviceMonitor: false # needs the Prometheus operator
+  rules: false # a PrometheusRule with Menagerie's alert rules, for those who alert from Prometheus
+  dashboard: false # a ConfigMap for Grafana's sidecar
   labels: {} # by which your Prometheus finds it
 
 # Who reaches the panel's pods. `from` has the peers of a Kubernetes NetworkPolicy; without any, everybody reaches its pages and nobody its metrics.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench.sh run | up | up_for_trees | measure [--only start,rest,lists,changes,znodes,trees] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
+# bench.sh run | up | up_for_trees | measure [--only start,rest,lists,changes,znodes,trees,logs,history] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
 # beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts.
 set -euo pipefail
@@ -80,7 +80,7 @@ node() {
 players() {
   runs kwok || start kwok "$KWOK/kwok" --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --config "$KWOK/stages.yaml" --config "$LOCAL/bench/pods.yaml" \
     --manage-all-nodes=false --manage-nodes-with-annotation-selector=kwok.x-k8s.io/node=fake --node-lease-duration-seconds=40
-  runs farm || start farm "$(binary menagerie-bench)" farm
+  runs farm || start farm "$(binary menagerie-bench)" farm ${NO_ADMIN_SERVERS:+--without-admin-servers}
   until_ok 30 grep -q 'the farm answers' "$RUN/farm.log"
 }
 
@@ -88,8 +88,15 @@ players() {
 znodes() {
   kube apply -f "$LOCAL/demo/zk-single.yaml"
   kube set env -n legacy statefulset/zk-single ZK_SERVER_HEAP=3072 JDK_JAVA_OPTIONS=-Xms3g
+  long_log
   kube rollout status -n legacy statefulset/zk-single --timeout=180s
   bench znodes "$(zookeeper)"
+}
+# Before the server starts, its container prints 100,000 times what is logged when a session expires.
+long_log() {
+  local line='2026-01-01 00:00:00,000 [myid:] - INFO  [SessionTracker:o.a.z.s.ZooKeeperServer@730] - Expiring session 0x1000%011d, timeout of 30000ms exceeded\n'
+  local args='["sh", "-c", "printf \"$0\" $(seq 100000) && exec zkServer.sh start-foreground", "'$line'"]'
+  kube patch -n legacy statefulset/zk-single -p '{"spec": {"template": {"spec": {"containers": [{"name": "zk", "args": '"$args"'}]}}}}'
 }
 zookeeper() { kube get service -n legacy zk-single -o 'jsonpath={.spec.clusterIP}:2181'; }
 
@@ -116,7 +123,7 @@ measure() {
   [ -f "$RUN/password" ] || (umask 077 && openssl rand -base64 18 | tr '+/' '-_' >"$RUN/password")
   (umask 077 && configuration >"$RUN/menagerie.toml")
   rm -f "$RUN/panel.log"
-  bench measure --panel "$(binary menagerie)" --config "$RUN/menagerie.toml" --url "http://$LISTEN" --password-file "$RUN/password" \
+  BENCH_DATABASE=$("$LOCAL/postgres.sh" url bench menagerie) bench measure --panel "$(binary menagerie)" --config "$RUN/menagerie.toml" --url "http://$LISTEN" --password-file "$RUN/password" \
     --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --zookeeper "$(zookeeper)" --python "$CLIENTS/python/bin/python" --classpath "$CLIENTS/java/*" "$@"
 }
 

@@ -1,13 +1,16 @@
 //! Configuration: a file, then the environment, then flags; checked once at start, with errors that name the key. Nothing else reads the
 //! environment. Secrets are wrapped, so that they cannot reach a log by accident.
 
+mod alerts;
 mod backup;
+mod budget;
 mod check;
 mod defaults;
 mod environment;
 mod load;
 mod oidc;
 mod person;
+mod prometheus;
 
 use std::{net::SocketAddr, path::PathBuf};
 
@@ -15,10 +18,12 @@ use app::model::{create::VersionOffer, znode::ZnodePath};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
+pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
 pub use backup::{BackupConfig, BucketConfig};
 pub use check::ConfigError;
 pub use oidc::OidcConfig;
 pub use person::{kubeconfigs, program_folders};
+pub use prometheus::PrometheusConfig;
 
 /// Everything that can be set. Keys in the environment are upper case with the prefix `MENAGERIE_` and `__` between levels
 /// (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`, `MENAGERIE_CLUSTERS__0__NAME`).
@@ -78,6 +83,12 @@ pub struct Config {
     /// The timeline and the numbers of members.
     #[serde(default)]
     pub history: HistoryConfig,
+    /// Alerts, and who is told of them.
+    #[serde(default)]
+    pub alerts: AlertsConfig,
+    /// For clusters that have one.
+    #[serde(default)]
+    pub prometheus: Vec<PrometheusConfig>,
     /// Logs.
     #[serde(default)]
     pub log: LogConfig,
@@ -155,6 +166,8 @@ pub struct ProbeConfig {
     pub srvr_interval_ms: u64,
     /// Milliseconds between two `mntr` to a member.
     pub mntr_interval_ms: u64,
+    /// Seconds between two looks at a member's clock and limits; 0 for never.
+    pub survey_interval_s: u64,
     /// Milliseconds for one answer.
     pub timeout_ms: u64,
     /// Questions under way at once, over all members.

@@ -21,6 +21,7 @@ pub mod problem;
 pub mod session;
 pub mod sign_in;
 pub mod state;
+mod status;
 pub mod trace;
 pub mod ui;
 
@@ -87,6 +88,8 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(forms::restore_backup))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(forms::take_snapshot))
+        .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(status::create_link))
+        .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(status::revoke_link))
         .route("/create", post(forms::create))
         .route("/packages/{cluster}/publish", post(packages::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)))
         .route("/packages/{cluster}/operator", post(packages::create_operator))
@@ -95,6 +98,12 @@ pub fn router(state: AppState) -> Router {
         .route("/objects/{cluster}/{namespace}/{name}/{deed}", post(forms::object))
         .route("/findings/accept", post(forms::accept_findings))
         .route("/findings/reopen", post(forms::reopen_finding))
+        .route("/alerts/{id}/acknowledge", post(forms::alerts::acknowledge))
+        .route("/alerts/mutes", post(forms::alerts::mute))
+        .route("/alerts/mutes/{id}/remove", post(forms::alerts::unmute))
+        .route("/alerts/rules", post(forms::alerts::set_threshold))
+        .route("/alerts/rules/{id}/remove", post(forms::alerts::remove_threshold))
+        .route("/alerts/receivers/{name}/test", post(forms::alerts::test_receiver))
         .route("/views", post(forms::save_view))
         .route("/views/{id}/remove", post(forms::remove_view))
         .route("/operations/{id}/{wish}", post(forms::wish))
@@ -122,6 +131,7 @@ pub fn router(state: AppState) -> Router {
         .route("/enter/{secret}", get(sign_in::enter))
         .route("/logout", post(sign_in::sign_out))
         .route("/language", post(language::choose))
+        .route("/status", get(status::page))
         .merge(ui::login(&state));
     // Each call of `layer` boxes every route once more, and each request copies all the boxes, so what stands together is one layer: the first is outermost.
     let known = (

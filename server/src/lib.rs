@@ -15,7 +15,9 @@ pub mod live;
 pub mod local;
 pub mod maintain;
 pub mod metrics;
+pub mod notify;
 pub mod observed;
+pub mod prometheus;
 pub mod seal;
 pub mod serve;
 pub mod service;
@@ -65,6 +67,7 @@ pub async fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken
     let services = Arc::new(Services {
         kept_actions: Default::default(),
         notes: Default::default(),
+        alerting: Default::default(),
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
         archive,

@@ -1,6 +1,9 @@
 //! What Prometheus may count: requests, probes, operations, streams, and at each scrape what is in memory of ensembles and clusters. Labels hold
 //! words of ours and names from Kubernetes, never what somebody typed. `docs/permissions.md` documents every name; a test compares the two.
 
+#[cfg(test)]
+mod chart;
+mod members;
 mod present;
 
 use std::{sync::Mutex, time::Duration};

@@ -22,8 +22,10 @@ use app::model::{
     node::PodAsks,
     owner_trouble::OwnerTrouble,
     plan::served::Served,
+    selector::Labels,
     status::{Evidence, KubeEvent},
     stopped::Stopped,
+    survey::{RunningSettings, Survey},
 };
 use tokio::time::Instant;
 
@@ -39,6 +41,8 @@ pub struct ObservedEnsemble {
     pub resource_version: String,
     /// When that object was made.
     pub created_at: Option<Timestamp>,
+    /// Its labels, by which alerts are routed.
+    pub labels: Labels,
     pub driver: DriverKind,
     pub layout: Layout,
     /// The objects that own its pods, from the one that a person declares down to the StatefulSets.
@@ -153,6 +157,15 @@ pub enum Answer {
 /// The span that a trail covers, in milliseconds.
 const TRAIL_MS: i64 = 30_000;
 
+/// What a server runs with. It does not change until the server starts again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Conf {
+    /// Where it writes.
+    pub directories: Directories,
+    /// Its settings.
+    pub settings: RunningSettings,
+}
+
 /// What is known of one member from probing it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ProbeMemory {
@@ -174,9 +187,8 @@ pub struct ProbeMemory {
     pub counts: Option<(u16, Timestamp)>,
     /// What its log said when it was read last.
     pub last_words: Option<(Timestamp, LastWords)>,
-    /// Where it writes, by its own word, and how often it was asked for that.
-    pub directories: Option<Directories>,
-    pub asked_directories: u8,
+    /// What it runs with, by its own word.
+    pub conf: Option<Conf>,
     /// When it last answered on its client port that it serves, and when its AdminServer last had no answer.
     pub plainly: Option<Timestamp>,
     pub admin_silent: Option<Timestamp>,
@@ -188,6 +200,8 @@ pub struct ProbeMemory {
     pub trail: Vec<(Timestamp, Zxid)>,
     /// When the newest answer of a serving member was asked for, by the clock that nobody sets.
     pub asked: Option<Instant>,
+    /// What was learnt beside the polls.
+    pub survey: Survey,
 }
 
 impl ProbeMemory {
@@ -208,8 +222,16 @@ impl ProbeMemory {
         self.last = Some((at, answer));
     }
 
+    /// Whether an answer says nothing new but for its counters.
+    pub fn repeats(&self, pod_uid: &str, answer: &Answer) -> bool {
+        let role = |answer: &Answer| if let Answer::Serving { mode, srvr } = answer { Some((*mode, srvr.zxid.epoch())) } else { None };
+        let before = self.last.as_ref().filter(|_| self.pod_uid.as_deref() == Some(pod_uid)).and_then(|(_, answer)| role(answer));
+        before.is_some() && before == role(answer)
+    }
+
     /// Keeps what it told beside `srvr`.
-    pub fn told(&mut self, mntr: Seen<Mntr>) {
+    pub fn told(&mut self, mut mntr: Seen<Mntr>) {
+        mntr.value.load = mntr.value.load.after(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
         let stood = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
         self.mismatches = mntr.value.digest_mismatches.map(|count| Mismatches::told(self.mismatches, count, stood));
         let since = |size| self.counts.filter(|(told, _)| *told == size).map_or(mntr.at, |(_, since)| since);

@@ -4,6 +4,7 @@ mod panics;
 
 use std::{net::SocketAddr, process::ExitCode, sync::Arc, time::Duration};
 
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tracing::{error, info, warn};
@@ -29,6 +30,7 @@ pub async fn run_and<F: Future<Output = ()> + Send + 'static>(
     opened: impl FnOnce(Arc<Services>, SocketAddr) -> F,
 ) -> ExitCode {
     start_logs(&config.log);
+    raise_file_limit();
     app::routes::set_base(&config.base());
     // A later dependency with another provider must not make rustls' choice ambiguous.
     let _ = rustls::crypto::ring::default_provider().install_default();
@@ -67,6 +69,12 @@ pub async fn run_and<F: Future<Output = ()> + Send + 'static>(
     }
     info!("stopped");
     if served { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// A connection stays open to each member, and many runtimes begin with 1,024 files. Where the limit cannot be raised, fewer stay open.
+fn raise_file_limit() {
+    let limit = getrlimit(Resource::Nofile);
+    let _ = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit });
 }
 
 /// Where people and programs are heard, and where Prometheus is, if anywhere.

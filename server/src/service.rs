@@ -2,6 +2,7 @@
 
 pub mod access;
 pub mod account;
+pub mod alert;
 pub mod audit;
 pub mod backup;
 mod clients;
@@ -22,9 +23,11 @@ pub mod pod_template;
 mod recorded;
 mod search;
 pub mod settings;
+mod status_link;
 pub mod stream;
 mod timeline;
 pub mod viewer;
+mod what_if;
 pub mod znode;
 
 use std::sync::Arc;
@@ -64,6 +67,8 @@ pub struct Services {
     pub kept_actions: package::KeptActions,
     /// What people noted, kept fresh by `task::notes`.
     pub notes: note::Notes,
+    /// Alerts, mutes and thresholds, kept fresh by `task::alerts`.
+    pub alerting: alert::Alerting,
     /// Credentials for ensembles, kept fresh by `task::notes`.
     pub credentials: access::Credentials,
     /// Copies of znodes, kept fresh by `task::backups`.

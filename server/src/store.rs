@@ -3,6 +3,7 @@
 
 mod access;
 mod account;
+mod alert;
 mod attempt;
 mod audit;
 mod backup;
@@ -20,6 +21,7 @@ mod platform_action;
 mod restore;
 mod scopes;
 mod session;
+mod status_link;
 mod transaction;
 mod znode_change;
 mod znode_usage;
@@ -34,6 +36,7 @@ use sqlx::{
 
 pub use access::{AccessChange, Changed, NewToken};
 pub use account::Account;
+pub use alert::AlertChange;
 pub use attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
 pub use audit::{AuditIntent, AuditOutcome, ChainState, audit_fault};
 pub use backup::Claim;

@@ -2,6 +2,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod alerts;
 pub mod backups;
 pub mod committed;
 pub mod company;
@@ -14,8 +15,10 @@ pub mod last_words;
 pub mod login;
 pub mod notes;
 pub mod open_operations;
+pub mod pod_usage;
 pub mod prepare;
 pub mod probe;
+pub mod survey;
 pub mod sweep;
 pub mod usage;
 pub mod watch;
@@ -50,6 +53,9 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     tasks.spawn(doubts::run(services.clone(), stop.clone()));
     tasks.spawn(access::run(services.clone(), stop.clone()));
     tasks.spawn(access::audit_denials(services.clone(), denials, stop.clone()));
+    tasks.spawn(survey::run(services.clone(), stop.clone()));
+    tasks.spawn(pod_usage::run(services.clone(), stop.clone()));
+    tasks.spawn(alerts::run(services.clone(), stop.clone()));
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
 }
 

@@ -15,6 +15,7 @@ pub(crate) mod refusal;
 pub mod session;
 pub mod srvr;
 pub mod tls;
+pub mod validity;
 pub mod znodes;
 
 /// What reading znodes keeps between two pages: sessions, and names of children.

@@ -15,7 +15,7 @@ use crate::{
     },
     routes,
     state::here,
-    words::words,
+    words::{are_there_for_pages, words},
 };
 
 /// One step of the way: its name, and its address unless it is the page itself.
@@ -26,7 +26,7 @@ struct Crumb(String, Option<String>);
 #[component]
 pub fn Crumbs() -> impl IntoView {
     let path = here();
-    let items = move || path.with(|path| way(path)).into_iter().map(crumb).collect_view();
+    let items = move || path.with(|path| way(if are_there_for_pages() { path } else { "/" })).into_iter().map(crumb).collect_view();
     view! {
         <nav class="crumbs" aria-label=words().shell.crumbs>
             <ol>{items}</ol>
@@ -52,6 +52,8 @@ fn way(path: &str) -> Vec<Crumb> {
         ["create"] => vec![fleet(), last(w.create)],
         ["search"] => vec![fleet(), last(words().search.title)],
         ["findings"] => vec![fleet(), last(words().finding.title)],
+        ["alerts", ..] => vec![last(words().alerts.title)],
+        ["what-if"] => vec![fleet(), last(words().what_if.title)],
         ["views"] => vec![fleet(), last(words().fleet.views.title)],
         ["objects"] => vec![fleet(), last(words().objects.title)],
         ["objects", _, _, name, deed] => {
@@ -117,6 +119,7 @@ fn page_name(page: &str) -> &'static str {
         "logs" => words().logs.title,
         "timeline" => words().timeline.title,
         "backups" => words().backups.title,
+        "status-links" => words().status.title,
         "manifest" => words().manifest.open,
         "package" => words().publish.update.crumb,
         page => action(page).map_or(w.not_found, words().plan.title_of),

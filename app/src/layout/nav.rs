@@ -8,9 +8,9 @@ use leptos::prelude::*;
 use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
-    error::AppError,
     model::{Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, page::OperationQuery},
     routes,
+    server_fns::Asked,
     state::{Theme, here, use_live, use_theme},
     ui::{Icon, IconName, Kept, drawn, kept},
     words::{Language, language, number::thousands, words},
@@ -21,7 +21,7 @@ static DRAWN: Kept<(String, Language, Theme), Viewer> = Kept::new();
 
 /// Navigation.
 #[component]
-pub fn Nav(viewer: Resource<Result<Viewer, AppError>>) -> impl IntoView {
+pub fn Nav(viewer: Asked<Viewer>) -> impl IntoView {
     let shown = (here().get_untracked(), language(), use_theme().get_untracked());
     let known = move || {
         let shown = shown.clone();
@@ -43,7 +43,8 @@ fn Known(viewer: Viewer) -> impl IntoView {
     let audits = Memo::new(move |_| live.viewer().map_or(reads_audit, |viewer| viewer.has(Verb::AuditRead)));
     let access = if viewer.has(Verb::Admin) { routes::people(&PeopleQuery::default()) } else { routes::tokens() }.to_string();
     let role = role_of(&viewer);
-    let (ensembles, open) = (viewer.ensembles, viewer.open_operations);
+    let (ensembles, open, alerts) = (viewer.ensembles, viewer.open_operations, viewer.alerts);
+    let alerts = Memo::new(move |_| Some(live.viewer().map_or(alerts, |viewer| viewer.alerts)).filter(|alerts| *alerts > 0));
     let ensembles = Memo::new(move |_| Some(live.viewer().map_or(ensembles, |viewer| viewer.ensembles)));
     let open = Memo::new(move |_| live.viewer().map_or(open, |viewer| viewer.open_operations));
     let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
@@ -64,7 +65,8 @@ fn Known(viewer: Viewer) -> impl IntoView {
         <div class="navs">
             <nav class="nav" aria-label=w.main>
                 <Page href=fleet icon=IconName::Fleet name=w.fleet key="f" below="/ensembles" count=ensembles/>
-                <Page href=routes::findings().to_string() icon=IconName::Info name=words().finding.title key="i" below="/findings"/>
+                <Page href=routes::findings().to_string() icon=IconName::Info name=w.findings key="i" below="/findings"/>
+                <Page href=routes::alerts("").to_string() icon=IconName::Bell name=w.alerts key="l" below="/alerts" count=alerts/>
                 <Page href=operations icon=IconName::Ops name=w.operations key="o" below="/operations" count=open/>
                 <Page href=routes::packages().to_string() icon=IconName::Folder name=w.packages key="k" below="/packages"/>
                 {move || audits.try_get().unwrap_or_default().then(|| view! { <Page href=audit.clone() icon=IconName::Audit name=w.audit key="a" below="/audit"/> })}
@@ -86,7 +88,7 @@ fn Known(viewer: Viewer) -> impl IntoView {
                         <Icon name=IconName::Down/>
                     </summary>
                     <div>
-                        <a href=routes::sessions().to_string()>{words().access.you_page.password}</a>
+                        <a href=routes::sessions().to_string()>{w.password}</a>
                         <LanguageSwitch/>
                         <ThemeSwitch/>
                         <form method="post" action=routes::logout().to_string()><button class="btn s">{w.sign_out}</button></form>

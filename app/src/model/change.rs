@@ -2,6 +2,7 @@
 
 pub mod access;
 pub mod action;
+pub mod alert;
 pub mod audit;
 pub mod create;
 pub mod object_deed;

@@ -1,5 +1,6 @@
 //! What pages show: what is, beside what can be asked for.
 
+pub mod alerts;
 mod backups;
 pub mod ensemble;
 pub mod findings;
@@ -10,8 +11,10 @@ mod logs;
 pub mod objects;
 mod operations;
 pub mod search;
+pub mod status_link;
 pub mod timeline;
 mod viewer;
+pub mod what_if;
 mod znode;
 mod znode_compare;
 mod znode_import;

@@ -27,7 +27,7 @@ pub fn Access() -> impl IntoView {
     let w = &words().access;
     let query = use_query::<PeopleQuery>();
     let returned = use_returned();
-    let page = Resource::new_blocking(move || query.get(), server_fns::list_people);
+    let page = server_fns::ask(move || query.get(), server_fns::list_people);
     follow_panel();
     view! {
         <PageTitle text=w.title/>

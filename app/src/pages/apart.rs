@@ -1,53 +1,57 @@
 //! Pages whose program a browser gets only when it opens them: who looks at the fleet need not load what publishes a package. The names of the parts
 //! are those of their files (`pkg/split_*.wasm`); what two parts need comes as a file of its own.
 
+use futures::future::join;
 use leptos::{
     prelude::*,
     wasm_split::{SplitLoaderError, wasm_split},
 };
 use leptos_router::ChooseView;
 
+use super::{Status, fleet::Fleet};
 use crate::{
-    model::fleet::FleetQuery,
-    routes,
     state::arrive_late,
-    ui::{Again, Instead},
-    words::words,
+    ui::{NotLoaded, erased},
+    words::load_for_pages,
 };
 
+type Draw = fn() -> AnyView;
+
 macro_rules! apart {
-    ($($part:ident { $($file:ident::$Page:ident)* })*) => { $($(
-        mod $file {
-            use super::*;
+    ($($part:ident { $($file:ident::$Page:ident)* })*) => {
+        /// Every page.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Page { Fleet, Status, $($($Page,)*)* }
 
-            #[wasm_split($part, wasm_split_path = leptos::wasm_split, preload(load), fallible)]
-            pub fn $file() -> Result<AnyView, SplitLoaderError> {
-                Ok(crate::pages::$file::$Page().into_any())
-            }
-
-            #[derive(Clone, Copy, Debug)]
-            pub struct $Page;
-
-            impl ChooseView for $Page {
-                async fn choose(self) -> AnyView {
-                    let page = $file().await.unwrap_or_else(|_| lost());
-                    arrive_late();
-                    page
-                }
-
-                /// A page that the server rendered can only be taken over by a program that is there. What fails here is told by `choose`.
-                async fn preload(&self) {
-                    let _ = load().await;
+        impl Page {
+            async fn program(self) -> Result<Draw, SplitLoaderError> {
+                match self {
+                    Self::Fleet => Ok(|| erased(Fleet())),
+                    Self::Status => Ok(|| erased(Status())),
+                    $($(Self::$Page)|* => $part::$part(self).await,)*
                 }
             }
         }
-        pub use $file::$Page;
-    )*)* };
+
+        $(mod $part {
+            use super::*;
+
+            #[wasm_split($part, wasm_split_path = leptos::wasm_split, fallible)]
+            pub fn $part(page: Page) -> Result<Draw, SplitLoaderError> {
+                Ok(match page {
+                    $(Page::$Page => || erased(crate::pages::$file::$Page()),)*
+                    _ => not_loaded,
+                })
+            }
+        })*
+    };
 }
 
 apart! {
+    login { login::Login }
     ensemble { clients::Clients ensemble::Ensemble manifest::Manifest operation::Operation operations::Operations znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
     data { backups::Backups logs::Logs timeline::Timeline znode_usage::ZnodeUsage }
+    alerts { alert_rules::AlertRules alerts::Alerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate repair::Repair replace::Replace
         restart::Restart scale::Scale start::Start stop::Stop upgrade::Upgrade
@@ -60,14 +64,29 @@ apart! {
     }
 }
 
-/// A program that did not arrive: the server is away, or another version runs there by now. Loading the page whole helps in both cases.
-fn lost() -> AnyView {
-    let w = &words().problem;
-    view! {
-        <Instead what=w.not_loaded so=w.not_loaded_so>
-            <Again by_itself=false/>
-            <a class="btn" rel="external" href=routes::fleet(&FleetQuery::default()).to_string()>{w.to_fleet}</a>
-        </Instead>
+impl Page {
+    /// With its words.
+    async fn load(self) -> Draw {
+        let (program, has_words) = join(self.program(), async { self == Self::Fleet || load_for_pages().await }).await;
+        program.ok().filter(|_| has_words).unwrap_or(not_loaded)
     }
-    .into_any()
+}
+
+impl ChooseView for Page {
+    async fn choose(self) -> AnyView {
+        let page = (self.load().await)();
+        if self != Self::Fleet {
+            arrive_late();
+        }
+        page
+    }
+
+    /// A page that the server rendered can only be taken over by a program that is there. What fails here is told by `choose`.
+    async fn preload(&self) {
+        self.load().await;
+    }
+}
+
+fn not_loaded() -> AnyView {
+    erased(NotLoaded())
 }

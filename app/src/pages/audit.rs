@@ -22,7 +22,7 @@ use crate::{
 pub fn Audit() -> impl IntoView {
     let w = &words().audit;
     let query = use_query::<AuditQuery>();
-    let page = Resource::new_blocking(move || query.get(), server_fns::list_audit);
+    let page = server_fns::ask(move || query.get(), server_fns::list_audit);
     follow_panel();
     view! {
         <PageTitle text=w.title/>

@@ -27,7 +27,7 @@ const LOOK: Duration = Duration::from_secs(1);
 pub fn Backups() -> impl IntoView {
     let w = &words().backups;
     let (name, returned) = (use_ensemble_name(), use_returned());
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_backups);
+    let page = server_fns::ask(move || name.get(), server_fns::get_backups);
     follow_panel();
     let again = Callback::new(move |()| page.refetch());
     view! {

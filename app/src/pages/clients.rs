@@ -22,7 +22,7 @@ use crate::{
 pub fn Clients() -> impl IntoView {
     let w = &words().clients;
     let name = use_ensemble_name();
-    let clients = Resource::new_blocking(move || name.get(), server_fns::list_clients);
+    let clients = server_fns::ask(move || name.get(), server_fns::list_clients);
     follow_panel();
     let body = move |clients: Connected| view! { <Body clients name=name.get_untracked()/> };
     view! {

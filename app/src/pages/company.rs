@@ -22,7 +22,7 @@ pub fn Company() -> impl IntoView {
     let w = &words().access;
     let returned = use_returned();
     let query = use_query::<CompanyQuery>();
-    let page = Resource::new_blocking(move || query.get(), server_fns::get_company);
+    let page = server_fns::ask(move || query.get(), server_fns::get_company);
     follow_panel();
     view! {
         <PageTitle text=w.company_page.title/>

@@ -25,7 +25,7 @@ use crate::{
 pub fn Configure() -> impl IntoView {
     let (name, typed, returned) = (use_ensemble_name(), use_query::<Vec<(String, String)>>(), use_returned());
     let asked = move || (name.get(), ConfigureForm::from_pairs(typed.get()));
-    let page = Resource::new_blocking(asked, |(name, form)| server_fns::get_configure(name, form));
+    let page = server_fns::ask(asked, |(name, form)| server_fns::get_configure(name, form));
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
     let replan = Callback::new(move |()| page.refetch());
     let body = move |page: ConfigurePage| view! { <Body page returned=returned.get_untracked() reason replan/> };

@@ -27,7 +27,7 @@ use crate::{
 pub fn Create() -> impl IntoView {
     let w = &words().create;
     let (form, returned) = (use_query::<CreateForm>(), use_returned());
-    let page = Resource::new_blocking(move || form.get(), server_fns::get_create);
+    let page = server_fns::ask(move || form.get(), server_fns::get_create);
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
     let replan = Callback::new(move |()| page.refetch());
     let body = move |page: CreatePage| view! { <Body page returned=returned.get_untracked() reason replan/> };

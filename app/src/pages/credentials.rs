@@ -17,7 +17,7 @@ use crate::{
 pub fn Credentials() -> impl IntoView {
     let w = &words().access;
     let returned = use_returned();
-    let page = Resource::new_blocking(|| (), |()| server_fns::get_credentials());
+    let page = server_fns::ask(|| (), |()| server_fns::get_credentials());
     follow_panel();
     view! {
         <PageTitle text=w.credentials/>

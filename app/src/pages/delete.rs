@@ -44,7 +44,7 @@ fn Planned(volumes: bool) -> impl IntoView {
     let name = use_ensemble_name();
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = Resource::new_blocking(move || name.get(), move |name| server_fns::plan_delete(name, volumes));
+    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_delete(name, volumes));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
         let fate = if volumes { routes::VOLUMES_TOO } else { "" };

@@ -35,7 +35,7 @@ type Shown = Signal<EnsemblePage>;
 #[component]
 pub fn Ensemble() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_ensemble);
+    let page = server_fns::ask(move || name.get(), server_fns::get_ensemble);
     view! {
         <PageTitle text=move || name.with(|n| format!("{}/{}", n.namespace, n.name))/>
         <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Body page/> }/>
@@ -101,7 +101,7 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
     }
     let name = format!("{}/{}", status.name.namespace, status.name.name);
     match status.health {
-        Health::NoQuorum if status.underway.is_none() => announcer.alert((w.ensemble.announce_lost)(&name)),
-        _ => announcer.say((w.ensemble.announce)(&name, &(w.health.verdict)(status, after.now).headline)),
+        Health::NoQuorum if status.underway.is_none() => announcer.alert((w.health.announce_lost)(&name)),
+        _ => announcer.say((w.health.announce)(&name, &(w.health.verdict)(status, after.now).headline)),
     }
 }

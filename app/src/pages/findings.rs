@@ -22,7 +22,7 @@ use crate::{
 #[component]
 pub fn Findings() -> impl IntoView {
     let w = &words().finding;
-    let page = Resource::new_blocking(|| (), |()| server_fns::list_findings());
+    let page = server_fns::ask(|| (), |()| server_fns::list_findings());
     let returned = use_returned();
     follow_panel();
     view! {

@@ -24,6 +24,7 @@ use crate::{
     model::{
         Shared, Timestamp,
         fleet::{FleetPage, FleetQuery},
+        what_if::WhatIfQuery,
     },
     parts::{Forbidden, PageTitle},
     routes, server_fns,
@@ -39,7 +40,7 @@ static DRAWN: Kept<(FleetQuery, Language), Shared<FleetPage>> = Kept::new();
 #[component]
 pub fn Fleet() -> impl IntoView {
     let query = use_query::<FleetQuery>();
-    let page = Resource::new_blocking(move || query.get(), server_fns::list_fleet);
+    let page = server_fns::ask(move || query.get(), server_fns::list_fleet);
     let again = Callback::new(move |()| page.refetch());
     let view = move |page: Shared<FleetPage>| {
         let query = query.get_untracked();
@@ -90,7 +91,10 @@ fn Body(
             {table}
             {empty}
         </section>
-        <p class="dim small"><a href=routes::objects().to_string()>{words().objects.open}</a></p>
+        <p class="row dim small">
+            <a href=routes::objects().to_string()>{words().shell.objects}</a>
+            <a href=routes::what_if(&WhatIfQuery::default()).to_string()>{words().what_if.title}</a>
+        </p>
         </div>
     }
 }

@@ -28,7 +28,7 @@ const OVERLAP_MS: i64 = 60_000;
 pub fn Logs() -> impl IntoView {
     let w = &words().logs;
     let (name, query) = (use_ensemble_name(), use_query::<LogQuery>());
-    let page = Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::get_logs(name, query));
+    let page = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_logs(name, query));
     follow_panel();
     view! {
         <PageTitle text=w.title/>

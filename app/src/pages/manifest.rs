@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 
 use crate::{
-    error::AppError,
     model::manifest::{Manifest as Shown, ManifestQuery, ObjectRef},
     parts::{EnsemblePulse, EnsembleTitle, PageTitle},
     routes, server_fns,
@@ -16,8 +15,8 @@ use crate::{
 #[component]
 pub fn Manifest() -> impl IntoView {
     let (name, query) = (use_ensemble_name(), use_query::<ManifestQuery>());
-    let page: Resource<Result<Shown, AppError>> =
-        Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
+    let page: server_fns::Asked<Shown> =
+        server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
     let title = move || query.with(|query| format!("{} {}", query.kind, query.object));
     let heading = move || {
         let name = name.get();

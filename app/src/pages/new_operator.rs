@@ -26,7 +26,7 @@ pub fn NewOperator() -> impl IntoView {
     let (params, typed) = (use_params_map(), use_query::<OperatorForm>());
     let cluster = Memo::new(move |_| params.with(|params| params.get("cluster").unwrap_or_default()));
     let form = move || OperatorForm { cluster: cluster.get(), ..typed.get() };
-    let page = Resource::new_blocking(form, server_fns::get_operator);
+    let page = server_fns::ask(form, server_fns::get_operator);
     let returned = use_returned();
     view! {
         <PageTitle text=move || (w.title)(&cluster.get())/>

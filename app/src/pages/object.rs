@@ -22,7 +22,7 @@ pub fn Object() -> impl IntoView {
     let part = move |key: &str| params.with(|params| params.get(key).unwrap_or_default());
     let query =
         Memo::new(move |_| ObjectQuery { cluster: part("cluster"), namespace: part("namespace"), name: part("name"), deed: part("deed") });
-    let plan = Resource::new_blocking(move || query.get(), server_fns::plan_object);
+    let plan = server_fns::ask(move || query.get(), server_fns::plan_object);
     let returned = use_returned();
     view! {
         <PageTitle text=move || query.with(title)/>

@@ -21,7 +21,7 @@ use crate::{
 #[component]
 pub fn Objects() -> impl IntoView {
     let w = &words().objects;
-    let page = Resource::new_blocking(|| (), |()| server_fns::list_objects());
+    let page = server_fns::ask(|| (), |()| server_fns::list_objects());
     follow_panel();
     view! {
         <PageTitle text=w.title/>

@@ -28,7 +28,7 @@ const RELOAD: &str = r#"<meta http-equiv="refresh" content="5">"#;
 #[component]
 pub fn Operation() -> impl IntoView {
     let id = use_operation_id();
-    let page = Resource::new_blocking(move || id.get(), server_fns::get_operation);
+    let page = server_fns::ask(move || id.get(), server_fns::get_operation);
     view! { <Loaded resource=page now=|page: &OperationPage| Some(page.now) view=|page| view! { <Body page/> }/> }
 }
 

@@ -27,7 +27,7 @@ use crate::{
 pub fn Operations() -> impl IntoView {
     let w = &words().operation;
     let query = use_query::<OperationQuery>();
-    let page = Resource::new_blocking(move || query.get(), server_fns::list_operations);
+    let page = server_fns::ask(move || query.get(), server_fns::list_operations);
     let again = Callback::new(move |()| page.refetch());
     view! {
         <PageTitle text=w.title/>

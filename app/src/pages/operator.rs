@@ -26,7 +26,7 @@ pub fn Operator() -> impl IntoView {
         name: part("name"),
         deed: part("deed"),
     });
-    let plan = Resource::new_blocking(move || query.get(), server_fns::plan_operator);
+    let plan = server_fns::ask(move || query.get(), server_fns::plan_operator);
     let returned = use_returned();
     view! {
         <PageTitle text=move || query.with(title)/>

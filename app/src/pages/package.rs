@@ -18,7 +18,7 @@ pub fn Package() -> impl IntoView {
     let params = use_params_map();
     let part = move |key: &str| params.with(|params| params.get(key).unwrap_or_default());
     let query = Memo::new(move |_| PackageQuery { cluster: part("cluster"), package: part("package"), deed: part("deed") });
-    let plan = Resource::new_blocking(move || query.get(), server_fns::plan_package);
+    let plan = server_fns::ask(move || query.get(), server_fns::plan_package);
     let returned = use_returned();
     view! {
         <PageTitle text=move || query.with(title)/>

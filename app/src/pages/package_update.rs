@@ -16,7 +16,7 @@ use crate::{
 pub fn PackageUpdate() -> impl IntoView {
     let name = use_ensemble_name();
     let title = move || name.with(|name| (words().publish.update.title)(&name.name));
-    let update = Resource::new_blocking(move || name.get(), server_fns::plan_package_update);
+    let update = server_fns::ask(move || name.get(), server_fns::plan_package_update);
     let returned = use_returned();
     view! {
         <PageTitle text=title/>

@@ -32,7 +32,7 @@ struct Told {
 #[component]
 pub fn Packages() -> impl IntoView {
     let w = &words().package;
-    let page = Resource::new_blocking(|| (), |()| server_fns::list_packages());
+    let page = server_fns::ask(|| (), |()| server_fns::list_packages());
     let returned = use_returned();
     follow_panel();
     view! {

@@ -23,7 +23,7 @@ use crate::{
 pub fn PodTemplate() -> impl IntoView {
     let (name, typed, returned) = (use_ensemble_name(), use_query::<Vec<(String, String)>>(), use_returned());
     let asked = move || (name.get(), PodForm::from_pairs(typed.get()));
-    let page = Resource::new_blocking(asked, |(name, form)| server_fns::get_pod_template(name, form));
+    let page = server_fns::ask(asked, |(name, form)| server_fns::get_pod_template(name, form));
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
     let replan = Callback::new(move |()| page.refetch());
     let body = move |page: PodTemplatePage| view! { <Body page returned=returned.get_untracked() reason replan/> };

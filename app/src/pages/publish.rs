@@ -24,7 +24,7 @@ pub fn Publish() -> impl IntoView {
     let w = &words().publish;
     let params = use_params_map();
     let cluster = Memo::new(move |_| params.with(|params| params.get("cluster").unwrap_or_default()));
-    let page = Resource::new_blocking(move || cluster.get(), server_fns::get_publish);
+    let page = server_fns::ask(move || cluster.get(), server_fns::get_publish);
     let returned = use_returned();
     view! {
         <PageTitle text=move || (w.title)(&cluster.get())/>

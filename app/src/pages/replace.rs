@@ -47,7 +47,7 @@ fn Planned(myid: MyId) -> impl IntoView {
     let name = use_ensemble_name();
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = Resource::new_blocking(move || name.get(), move |name| server_fns::plan_replace(name, myid));
+    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_replace(name, myid));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
         let ask = PlanAsk {

@@ -40,7 +40,7 @@ fn Planned(by: RestartBy) -> impl IntoView {
     let name = use_ensemble_name();
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let page = Resource::new_blocking(move || name.get(), move |name| server_fns::get_restart(name, by));
+    let page = server_fns::ask(move || name.get(), move |name| server_fns::get_restart(name, by));
     let replan = Callback::new(move |()| page.refetch());
     let body = move |RestartPage { driver, plan, ways }: RestartPage| {
         let ask = PlanAsk {

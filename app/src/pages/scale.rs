@@ -45,7 +45,7 @@ fn Planned(to: u16) -> impl IntoView {
     let name = use_ensemble_name();
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = Resource::new_blocking(move || name.get(), move |name| server_fns::plan_scale(name, to));
+    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_scale(name, to));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
         let ask = PlanAsk {

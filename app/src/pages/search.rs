@@ -11,6 +11,7 @@ use crate::{
         fleet::FleetQuery,
         page::OperationQuery,
         search::{Found, SearchQuery},
+        what_if::WhatIfQuery,
     },
     parts::PageTitle,
     routes::{self, Address},
@@ -26,7 +27,7 @@ pub fn Search() -> impl IntoView {
     let w = &words().search;
     let query = use_query::<SearchQuery>();
     let typed = RwSignal::new(query.get_untracked().q);
-    let found = Resource::new_blocking(move || typed.get(), server_fns::search);
+    let found = server_fns::ask(move || typed.get(), server_fns::search);
     follow_panel();
     // The address changes when somebody presses Enter, or goes back.
     Effect::new(move |_| typed.set(query.get().q));
@@ -121,6 +122,8 @@ fn pages(typed: &str) -> Vec<(Address, String, String)> {
     let all = [
         (routes::fleet(&FleetQuery::default()), w.fleet.title),
         (routes::findings(), w.finding.title),
+        (routes::alerts(""), w.alerts.title),
+        (routes::what_if(&WhatIfQuery::default()), w.what_if.title),
         (routes::operations(&OperationQuery::default()), w.operation.title),
         (routes::packages(), w.package.title),
         (routes::audit(&AuditQuery::default()), w.audit.title),

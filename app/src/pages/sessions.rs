@@ -20,7 +20,7 @@ use crate::{
 pub fn Sessions() -> impl IntoView {
     let w = &words().access;
     let returned = use_returned();
-    let page = Resource::new_blocking(|| (), |()| server_fns::list_sessions());
+    let page = server_fns::ask(|| (), |()| server_fns::list_sessions());
     follow_panel();
     view! {
         <PageTitle text=w.you/>

@@ -50,7 +50,7 @@ impl Shown {
 pub fn Timeline() -> impl IntoView {
     let w = &words().timeline;
     let (name, query) = (use_ensemble_name(), use_query::<TimelineQuery>());
-    let page = Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
+    let page = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
     follow_panel();
     every(LOOK, move || {
         let is_in_use = matches!(document().query_selector(".past :is(a:hover, :focus-visible)"), Ok(Some(_)));
@@ -83,6 +83,7 @@ fn Body(page: TimelinePage, query: TimelineQuery) -> impl IntoView {
     view! {
         <div class="stack gap past">
             {(!page.is_recording).then(|| view! { <Note shape=Shape::Stopped what=w.off so=w.off_so/> })}
+            {page.lacks_prometheus.then(|| view! { <Note shape=Shape::Unknown what=w.lacks_prometheus so=""/> })}
             {page.then.map(|then| view! { <AsItWas shown then/> })}
             <section class="panel">{charts}</section>
             <Panel id="entries" title=w.entries><EntryList shown entries=page.entries.items/>{older}</Panel>

@@ -21,7 +21,7 @@ use crate::{
 pub fn Tokens() -> impl IntoView {
     let w = &words().access;
     let returned = use_returned();
-    let page = Resource::new_blocking(|| (), |()| server_fns::list_tokens());
+    let page = server_fns::ask(|| (), |()| server_fns::list_tokens());
     follow_panel();
     view! {
         <PageTitle text=w.tokens/>

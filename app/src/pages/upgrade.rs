@@ -43,7 +43,7 @@ fn Planned(version: String) -> impl IntoView {
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
     let wanted = version.clone();
-    let plan = Resource::new_blocking(move || name.get(), move |name| server_fns::plan_upgrade(name, wanted.clone()));
+    let plan = server_fns::ask(move || name.get(), move |name| server_fns::plan_upgrade(name, wanted.clone()));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
         let ask = PlanAsk {

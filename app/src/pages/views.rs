@@ -16,7 +16,7 @@ use crate::{
 pub fn Views() -> impl IntoView {
     let w = &words().fleet.views;
     let (query, returned) = (use_query::<FleetQuery>(), use_returned());
-    let viewer = Resource::new_blocking(|| (), |()| server_fns::get_viewer());
+    let viewer = server_fns::ask(|| (), |()| server_fns::get_viewer());
     follow_panel();
     view! {
         <PageTitle text=w.title/>

@@ -16,7 +16,7 @@ use crate::{
 pub fn Why() -> impl IntoView {
     let w = &words().access.why;
     let query = use_query::<WhyQuery>();
-    let answer = Resource::new_blocking(move || query.get(), server_fns::get_why);
+    let answer = server_fns::ask(move || query.get(), server_fns::get_why);
     follow_panel();
     view! {
         <PageTitle text=w.title/>

@@ -29,10 +29,8 @@ use crate::{
 pub fn ZnodeChange() -> impl IntoView {
     let (name, form, params) = (use_ensemble_name(), use_query::<ZnodeForm>(), use_params_map());
     let deed = Memo::new(move |_| params.with(|params| params.get("deed").unwrap_or_default()));
-    let page = Resource::new_blocking(
-        move || (name.get(), deed.get(), form.get()),
-        |(name, deed, form)| server_fns::get_znode_change(name, deed, form),
-    );
+    let page =
+        server_fns::ask(move || (name.get(), deed.get(), form.get()), |(name, deed, form)| server_fns::get_znode_change(name, deed, form));
     let title = move || {
         let deed = deed.with(|deed| ZnodeDeed::from_key(deed));
         let titled = |deed| form.with(|form| (words().znode_change.title)(deed, &visible(ZnodePath::asked(&form.path))));

@@ -19,7 +19,7 @@ use crate::{
 pub fn ZnodeCompare() -> impl IntoView {
     let w = &words().znode_compare;
     let (name, query, returned) = (use_ensemble_name(), use_query::<CompareQuery>(), use_returned());
-    let page = Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::compare_znodes(name, query));
+    let page = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::compare_znodes(name, query));
     follow_panel();
     let title = move || query.with(|query| (w.title)(ZnodePath::asked(&query.path)));
     view! {

@@ -15,7 +15,7 @@ use crate::{
 #[component]
 pub fn ZnodeImport() -> impl IntoView {
     let (name, returned) = (use_ensemble_name(), use_returned());
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_znode_import);
+    let page = server_fns::ask(move || name.get(), server_fns::get_znode_import);
     let title = move || words().znode_import.title;
     view! {
         <PageTitle text=title/>

@@ -25,7 +25,7 @@ const ENOUGH: usize = 500;
 pub fn ZnodeSearch() -> impl IntoView {
     let w = &words().znode_search;
     let (name, query) = (use_ensemble_name(), use_query::<FindQuery>());
-    let first = Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::find_znodes(name, query));
+    let first = server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::find_znodes(name, query));
     let title = move || query.with(|query| (w.title)(ZnodePath::asked(&query.path)));
     let body = move |page: FindPage| view! { <Search page query=query.get_untracked()/> };
     view! {

@@ -31,7 +31,7 @@ use crate::{
 pub fn ZnodeUsage() -> impl IntoView {
     let (name, query) = (use_ensemble_name(), use_query::<UsageQuery>());
     let path = Memo::new(move |_| query.with(|query| ZnodePath::asked(&query.path).to_owned()));
-    let page = Resource::new_blocking(move || (name.get(), path.get()), |(name, path)| server_fns::get_znode_usage(name, path));
+    let page = server_fns::ask(move || (name.get(), path.get()), |(name, path)| server_fns::get_znode_usage(name, path));
     follow_panel();
     let title = move || (words().znode_usage.title)(&visible(&path.get()));
     let body = move |page: UsagePage| drawn(move || view! { <Body page=page.clone() by=query.with(UsageQuery::measure)/> });

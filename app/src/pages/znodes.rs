@@ -20,7 +20,6 @@ use self::{
     quota::QuotaPanel, stat::StatPanel, tree::Tree,
 };
 use crate::{
-    error::AppError,
     model::{
         EnsembleName,
         page::ZnodePage,
@@ -38,8 +37,8 @@ use crate::{
 pub fn Znodes() -> impl IntoView {
     let w = &words().znodes;
     let (name, query, returned) = (use_ensemble_name(), use_query::<ZnodeQuery>(), use_returned());
-    let page: Resource<Result<ZnodePage, AppError>> =
-        Resource::new_blocking(move || (name.get(), query.get()), |(name, query)| server_fns::get_znode(name, query));
+    let page: server_fns::Asked<ZnodePage> =
+        server_fns::ask(move || (name.get(), query.get()), |(name, query)| server_fns::get_znode(name, query));
     let title = move || format!("{} {}", w.title, query.with(|query| visible(ZnodePath::asked(&query.path))));
     let znode = Watched { query, reread: Trigger::new(), news: RwSignal::new(None) };
     let again = Callback::new(move |()| {

@@ -27,7 +27,7 @@ pub struct Watched {
 /// The pulse. Nothing where the ensemble is not known: then the page itself says so.
 #[component]
 pub fn EnsemblePulse(name: EnsembleName, #[prop(optional)] znode: Option<Watched>) -> impl IntoView {
-    let page = Resource::new_blocking(move || name.clone(), server_fns::get_ensemble);
+    let page = server_fns::ask(move || name.clone(), server_fns::get_ensemble);
     let beating = move || Suspend::new(async move { page.await.ok().map(|page| view! { <Beating page znode/> }.into_any()) });
     view! { <Transition>{drawn(beating)}</Transition> }
 }

@@ -23,7 +23,7 @@ pub fn page_kind(path: &str) -> PageKind {
         ["" | "operations" | "audit" | "access"] => PageKind::List,
         ["ensembles", _, _, _] => PageKind::Ensemble,
         ["ensembles", _, _, _, "znodes"] => PageKind::Znodes,
-        ["ensembles", _, _, _, "manifest" | "clients" | "backups" | "timeline" | "logs"]
+        ["ensembles", _, _, _, "manifest" | "clients" | "backups" | "timeline" | "logs" | "status-links"]
         | ["ensembles", _, _, _, "znodes", "find" | "compare" | "usage"] => PageKind::Other,
         ["ensembles", ..] => PageKind::Plan,
         ["operations", _] => PageKind::Operation,

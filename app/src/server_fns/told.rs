@@ -1,17 +1,37 @@
-//! How answers are written for the page: as JSON, which is read from text like all else that a page hears. The framework's own encoding reads bytes,
-//! by a second reader for each type, and a browser would load both.
+//! How answers are written for the page, in its document and later: as JSON, which one reader reads. With the framework's own encodings a browser would
+//! load two more for each type.
 
-use leptos::server_fn::{
-    Bytes, ContentType, Decodes, Encodes, Format, FormatType,
-    codec::{JsonEncoding, Post},
+use leptos::{
+    prelude::Resource,
+    server::codee::{Decoder, Encoder},
+    server_fn::{
+        Bytes, ContentType, Decodes, Encodes, Format, FormatType,
+        codec::{JsonEncoding, Post},
+    },
 };
 use serde::{Serialize, de::DeserializeOwned};
+
+use super::json::{Unreadable, read};
+use crate::error::AppError;
 
 /// JSON as text.
 pub struct JsonText;
 
 /// The encoding of every answer to a page.
 pub type Told = Post<JsonText>;
+
+/// What a page has asked for.
+pub type Asked<T> = Resource<Result<T, AppError>, JsonText>;
+
+/// Asks, and again whenever `source` changes. The document waits for the first answer, so that it reads without scripts.
+pub fn ask<S, T, F>(source: impl Fn() -> S + Send + Sync + 'static, fetch: impl Fn(S) -> F + Send + Sync + 'static) -> Asked<T>
+where
+    S: Clone + PartialEq + Send + Sync + 'static,
+    T: Serialize + DeserializeOwned + Send + Sync + 'static,
+    F: Future<Output = Result<T, AppError>> + Send + 'static,
+{
+    Resource::new_with_options(source, fetch, true)
+}
 
 impl ContentType for JsonText {
     const CONTENT_TYPE: &'static str = JsonEncoding::CONTENT_TYPE;
@@ -30,9 +50,27 @@ impl<T: Serialize> Encodes<T> for JsonText {
 }
 
 impl<T: DeserializeOwned> Decodes<T> for JsonText {
+    type Error = Unreadable;
+
+    fn decode(bytes: Bytes) -> Result<T, Unreadable> {
+        read(str::from_utf8(&bytes).map_err(|_| Unreadable)?)
+    }
+}
+
+impl<T: Serialize> Encoder<T> for JsonText {
+    type Encoded = String;
     type Error = serde_json::Error;
 
-    fn decode(bytes: Bytes) -> Result<T, Self::Error> {
-        serde_json::from_str(str::from_utf8(&bytes).map_err(serde::de::Error::custom)?)
+    fn encode(value: &T) -> Result<String, Self::Error> {
+        serde_json::to_string(value)
+    }
+}
+
+impl<T: DeserializeOwned> Decoder<T> for JsonText {
+    type Encoded = str;
+    type Error = Unreadable;
+
+    fn decode(text: &str) -> Result<T, Unreadable> {
+        read(text)
     }
 }

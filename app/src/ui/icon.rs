@@ -7,6 +7,7 @@ use leptos::prelude::*;
 pub enum IconName {
     Access,
     Audit,
+    Bell,
     Bolt,
     Check,
     Down,
@@ -36,6 +37,7 @@ impl IconName {
         match self {
             IconName::Access => "#i-access",
             IconName::Audit => "#i-audit",
+            IconName::Bell => "#i-bell",
             IconName::Bolt => "#i-bolt",
             IconName::Check => "#i-check",
             IconName::Down => "#i-down",

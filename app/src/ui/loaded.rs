@@ -1,16 +1,17 @@
 //! What a resource brought, or its problem. A page is read without scripts, so its resources block the first answer.
 
-use leptos::{either::Either, prelude::*};
+use leptos::prelude::*;
 
-use super::{Problem, drawn};
+use super::{NotLoaded, Problem, drawn, erased};
 use crate::{
-    error::AppError,
+    server_fns::Asked,
     state::{bring_near, use_clock},
+    words::load_for_pages,
 };
 
 /// Shows a resource by `view`. `now` says by whose clock the value was made.
 #[component]
-pub fn Loaded<T, F, V>(resource: Resource<Result<T, AppError>>, now: fn(&T) -> Option<crate::model::Timestamp>, view: F) -> impl IntoView
+pub fn Loaded<T, F, V>(resource: Asked<T>, now: fn(&T) -> Option<crate::model::Timestamp>, view: F) -> impl IntoView
 where
     T: Clone + Send + Sync + 'static,
     F: Fn(T) -> V + Clone + Send + Sync + 'static,
@@ -26,9 +27,10 @@ where
                         clock.align(now);
                     }
                     bring_near();
-                    Either::Left(view(value).into_any())
+                    erased(view(value))
                 }
-                Err(error) => Either::Right(view! { <Problem error/> }),
+                Err(error) if load_for_pages().await => erased(view! { <Problem error/> }),
+                Err(_) => erased(NotLoaded()),
             }
         })
     };

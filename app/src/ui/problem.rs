@@ -29,13 +29,25 @@ pub fn Problem(error: AppError) -> impl IntoView {
     let why = why.map(|href| view! { <a class="btn" href=href.to_string()>{words().access.why.open}</a> });
     let (href, label) = match signed_out {
         true => (routes::login(""), w.sign_in),
-        false => (routes::fleet(&FleetQuery::default()), w.to_fleet),
+        false => (routes::fleet(&FleetQuery::default()), words().shell.to_fleet),
     };
     view! {
         <Instead what=said.what so=said.so>
             {again}
             <a class="btn" href=href.to_string()>{label}</a>
             {why}
+        </Instead>
+    }
+}
+
+/// A part of the program that did not arrive: the server is away, or another version runs there by now. Loading the page whole helps in both cases.
+#[component]
+pub fn NotLoaded() -> impl IntoView {
+    let w = &words().shell;
+    view! {
+        <Instead what=w.not_loaded so=w.not_loaded_so>
+            <Again by_itself=false/>
+            <a class="btn" rel="external" href=routes::fleet(&FleetQuery::default()).to_string()>{w.to_fleet}</a>
         </Instead>
     }
 }
@@ -69,7 +81,7 @@ pub fn Again(by_itself: bool) -> impl IntoView {
     });
     #[cfg(not(feature = "hydrate"))]
     let _ = by_itself;
-    view! { <a class="btn primary" rel="external" href="">{words().problem.again}</a> }
+    view! { <a class="btn primary" rel="external" href="">{words().shell.again}</a> }
 }
 
 #[cfg(feature = "ssr")]

@@ -1,6 +1,7 @@
 //! English.
 
 mod access;
+mod alerts;
 mod audit;
 mod backups;
 mod before;
@@ -39,12 +40,14 @@ mod scale;
 mod search;
 mod server_fault;
 mod shell;
+mod status;
 mod stop;
 mod strip;
 mod time;
 mod timeline;
 mod upgrade;
 mod verdict;
+mod what_if;
 mod znode_change;
 mod znode_compare;
 mod znode_import;
@@ -52,11 +55,25 @@ mod znode_search;
 mod znode_usage;
 mod znodes;
 
-use super::Words;
+use super::{PageWords, Words};
 use crate::model::Permission;
 
 pub static ENGLISH: Words = Words {
+    what_if: what_if::WHAT_IF,
+    fleet: fleet::FLEET,
+    health: health::HEALTH,
+    search: search::SEARCH,
+    shell: shell::SHELL,
+    strip: strip::STRIP,
+    time: time::TIME,
+    #[cfg(feature = "ssr")]
+    pages: &PAGES,
+};
+
+pub(super) static PAGES: PageWords = PageWords {
     access: access::ACCESS,
+    alerts: alerts::ALERTS,
+    status: status::STATUS,
     audit: audit::AUDIT,
     clients: clients::CLIENTS,
     configure: configure::CONFIGURE,
@@ -64,12 +81,9 @@ pub static ENGLISH: Words = Words {
     delete: delete::DELETE,
     ensemble: ensemble::ENSEMBLE,
     finding: finding::FINDINGS,
-    fleet: fleet::FLEET,
-    health: health::HEALTH,
     login: login::LOGIN,
     manifest: manifest::MANIFEST,
     objects: objects::OBJECTS,
-    search: search::SEARCH,
     operation: operation::OPERATION,
     operator: operator::OPERATOR,
     owner: owner::OWNER,
@@ -80,9 +94,6 @@ pub static ENGLISH: Words = Words {
     publish: publish::PUBLISH,
     replace: replace::REPLACE,
     restart: restart::RESTART,
-    shell: shell::SHELL,
-    strip: strip::STRIP,
-    time: time::TIME,
     upgrade: upgrade::UPGRADE,
     znode_change: znode_change::ZNODE_CHANGE,
     znode_compare: znode_compare::ZNODE_COMPARE,

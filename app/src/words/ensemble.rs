@@ -6,6 +6,7 @@ use crate::model::{
     backup::Backup,
     driver::Layout,
     member::{PodFacts, Source, SpareVolume, Volume},
+    polling::Polling,
     status::{Evidence, KubeEvent},
 };
 
@@ -59,6 +60,8 @@ pub struct Ensemble {
     pub image: &'static str,
     pub layout: &'static str,
     pub layout_is: fn(Layout) -> &'static str,
+    pub polling: &'static str,
+    pub polling_is: fn(Polling) -> String,
     pub seen: &'static str,
     pub configuration: &'static str,
     /// What runs against what is declared.
@@ -70,8 +73,6 @@ pub struct Ensemble {
     pub unsupported: fn(&[ActionKind]) -> String,
     pub not_granted: fn(&[ActionKind]) -> String,
     pub see_plan: &'static str,
-    pub announce_lost: fn(&str) -> String,
-    pub announce: fn(&str, &str) -> String,
     pub column: Columns,
     pub spare_volumes: SpareVolumes,
     pub more: fn(u64) -> String,

@@ -25,6 +25,8 @@ pub struct HealthWords {
     pub not_safe: &'static str,
     pub member: fn(MemberState) -> &'static str,
     pub lags: &'static str,
+    pub announce_lost: fn(&str) -> String,
+    pub announce: fn(&str, &str) -> String,
     pub driver: fn(DriverKind) -> &'static str,
 }
 

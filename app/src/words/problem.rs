@@ -22,12 +22,8 @@ pub struct Problems {
     pub returned: fn(&Returned) -> Option<Said>,
     /// The way out.
     pub sign_in: &'static str,
-    pub to_fleet: &'static str,
-    pub again: &'static str,
     pub try_again: &'static str,
     /// The program of a page did not arrive.
-    pub not_loaded: &'static str,
-    pub not_loaded_so: &'static str,
     pub see_operation: &'static str,
     pub request: &'static str,
     pub fault: fn(Field, &FieldFault) -> String,

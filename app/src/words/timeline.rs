@@ -26,6 +26,7 @@ pub struct TimelineWords {
     pub yesterday: &'static str,
     pub peaks: fn(&str) -> String,
     pub needs_mntr: &'static str,
+    pub lacks_prometheus: &'static str,
     pub no_numbers: &'static str,
     pub no_numbers_why: &'static str,
     pub off: &'static str,

@@ -139,6 +139,7 @@ pub fn observe(cluster: &str, gathered: &Gathered, seen_at: Timestamp) -> Option
         uid: meta.uid.clone()?,
         resource_version: meta.resource_version.clone()?,
         created_at: created_at(meta),
+        labels: meta.labels.clone().unwrap_or_default(),
         driver: match gathered.owners.first() {
             Some(owner) => owner.driver,
             None if owned_by_others => DriverKind::Foreign,

@@ -107,6 +107,11 @@ impl Cluster {
         let seen = || self.objects.nodes.all().iter().map(|node| node.seen()).collect();
         (watched.ready && watched.failing_since.is_none()).then(seen)
     }
+
+    /// The names of those that are cordoned, as last seen.
+    pub fn cordoned(&self) -> Vec<String> {
+        self.objects.nodes.all().iter().filter(|node| node.spec.unschedulable).filter_map(|node| node.metadata.name.clone()).collect()
+    }
 }
 
 #[cfg(test)]

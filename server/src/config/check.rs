@@ -135,6 +135,8 @@ impl Config {
         }
         self.oidc.as_ref().map_or(Ok(()), |oidc| oidc.check(self))?;
         self.backup.check()?;
+        self.alerts.check()?;
+        self.check_prometheus()?;
         self.read_encryption_key()?;
         self.first_admin.as_ref().map_or(Ok(()), FirstAdminConfig::check)
     }

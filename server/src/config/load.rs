@@ -32,7 +32,7 @@ impl ClusterConfig {
 }
 
 /// The keys of the first level.
-const KEYS: [&str; 19] = [
+const KEYS: [&str; 21] = [
     "listen",
     "metrics_listen",
     "public_url",
@@ -51,6 +51,8 @@ const KEYS: [&str; 19] = [
     "znodes",
     "backup",
     "history",
+    "alerts",
+    "prometheus",
     "log",
 ];
 
@@ -91,6 +93,8 @@ impl Config {
             znodes: super::ZnodesConfig::default(),
             backup: super::BackupConfig::default(),
             history: super::HistoryConfig::default(),
+            alerts: super::AlertsConfig::default(),
+            prometheus: Vec::new(),
             log: LogConfig {
                 format: LogFormat::Text,
                 filter: "warn,server::cluster::feed=error,kube_runtime=error,kube_client=off".into(),

@@ -121,7 +121,7 @@ fn person(id: &AccountId) -> Address {
 }
 
 /// The form of a request, and the rest of it, which asks for the page that the form stands on.
-async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) -> Result<(Parts, T), Response> {
+pub(super) async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) -> Result<(Parts, T), Response> {
     let (parts, body) = request.into_parts();
     match Form::<T>::from_request(Request::from_parts(parts.clone(), body), &()).await {
         Ok(Form(form)) => Ok((parts, form)),
@@ -133,7 +133,7 @@ async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) -> Result<(
 }
 
 /// The page that the form stands on, with the secret.
-async fn show(state: AppState, mut parts: Parts, fresh: Fresh) -> Response {
+pub(super) async fn show(state: AppState, mut parts: Parts, fresh: Fresh) -> Response {
     parts.method = Method::GET;
     parts.extensions.insert(fresh);
     ui::render(State(state), Request::from_parts(parts, Body::empty())).await

@@ -4,6 +4,7 @@
 
 mod access;
 mod actions;
+mod alerts;
 mod audit;
 mod audit_export;
 mod backups;
@@ -28,9 +29,12 @@ mod package_update;
 mod packages;
 mod people;
 mod pod_template;
+mod receivers;
 mod sessions;
 mod settings;
+mod status_links;
 mod timeline;
+mod what_if;
 mod wire;
 mod znode_changes;
 mod znode_records;
@@ -139,6 +143,21 @@ fn addresses() -> OpenApiRouter<AppState> {
         .routes(routes!(credentials::remove))
         .routes(routes!(sessions::list))
         .routes(routes!(sessions::end));
+    let alerts = OpenApiRouter::new()
+        .routes(routes!(alerts::list))
+        .routes(routes!(alerts::resolved))
+        .routes(routes!(alerts::acknowledge))
+        .routes(routes!(alerts::mutes, alerts::mute))
+        .routes(routes!(alerts::unmute))
+        .routes(routes!(alerts::rules))
+        .routes(routes!(alerts::thresholds, alerts::set_threshold))
+        .routes(routes!(alerts::remove_threshold))
+        .routes(routes!(receivers::list))
+        .routes(routes!(receivers::test))
+        .routes(routes!(receivers::deliveries))
+        .routes(routes!(status_links::list, status_links::create))
+        .routes(routes!(status_links::revoke))
+        .routes(routes!(what_if::get));
     let znodes = OpenApiRouter::new()
         .routes(routes!(znode_changes::create))
         .routes(routes!(znode_changes::write))
@@ -150,7 +169,7 @@ fn addresses() -> OpenApiRouter<AppState> {
         .routes(routes!(znode_changes::undo))
         .routes(routes!(znode_records::import))
         .layer(DefaultBodyLimit::max(ZNODE_LIMIT));
-    OpenApiRouter::with_openapi(document::head()).nest(ROOT, reads.merge(writes).merge(znodes))
+    OpenApiRouter::with_openapi(document::head()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
 }
 
 /// The document.

@@ -1,6 +1,7 @@
 //! Forms that change something. Success leads to the operation's page; a refusal leads back to the page that was confirmed, with the kind of
 //! the refusal and what was typed, so that nothing is lost. The same with and without scripts.
 
+pub mod alerts;
 mod backups;
 mod notes;
 mod objects;

@@ -40,7 +40,8 @@ pub fn login(state: &AppState) -> Router<AppState> {
 }
 
 fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
-    addresses().iter().cloned().partition(|route| route.path() == "/login")
+    // The status page has a door of its own.
+    addresses().iter().filter(|route| route.path() != "/status").cloned().partition(|route| route.path() == "/login")
 }
 
 /// The addresses of all pages, listed once in a process and before anybody is answered: whatever page is drawn meanwhile, by whichever panel of the process,
@@ -77,6 +78,16 @@ pub async fn render(State(state): State<AppState>, request: Request) -> Response
     };
     let render = leptos_axum::render_app_to_stream_in_order_with_context(surroundings, move || shell(state.scripts));
     drawing::drawn(render(request)).await
+}
+
+/// A page without scripts and without a person, of what its door has read.
+pub async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) -> Response {
+    let language = language::of(request.headers());
+    let surroundings = move || {
+        provide_context(read.clone());
+        provide_context(language);
+    };
+    drawing::drawn(leptos_axum::render_app_to_stream_in_order_with_context(surroundings, || shell(false))(request)).await
 }
 
 async fn server_function(State(state): State<AppState>, request: Request<Body>) -> Response {

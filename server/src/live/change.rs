@@ -63,7 +63,7 @@ fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> boo
 }
 
 fn member_differs(before: &Member, after: &Member) -> bool {
-    let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage } = before;
+    let Member { myid, pod, peer_type, state, since, cell, behind: _, srvr, mntr, facts, volume, storage, survey: _ } = before;
     (myid, pod, peer_type, state, since, cell) != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.cell)
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
         || seen_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)

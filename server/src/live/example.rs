@@ -66,6 +66,7 @@ fn member(name: &str, myid: u8, at: Timestamp) -> Member {
         facts: Some(PodFacts { uid: format!("p{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
         volume: None,
         storage: Default::default(),
+        survey: Default::default(),
     }
 }
 

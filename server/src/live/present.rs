@@ -8,11 +8,11 @@ use std::{
     sync::{Arc, Mutex, PoisonError, RwLock},
 };
 
-use app::model::{EnsembleName, MyId, Timestamp};
+use app::model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
 use tokio::{sync::watch, time::Instant};
 
 use super::{
-    Board, Hurry, LeaderWatch, project,
+    Board, Costs, Hurry, LeaderWatch, project,
     underway::{self, OpenOperations},
 };
 use crate::observed::{Answer, Committed, ObservedEnsemble, ProbeMemory, Remembered};
@@ -23,6 +23,8 @@ const PLAINLY_MS: i64 = 30_000;
 const ADMIN_AGAIN_MS: i64 = 60_000;
 /// So long a port that will speak may take before its first word.
 const MUTE_MS: i64 = 10_000;
+/// So long an ensemble is healthy before it counts as calm.
+const CALM_MS: i64 = 60_000;
 
 /// Objects, answers and the board.
 #[derive(Debug, Default)]
@@ -33,6 +35,8 @@ pub struct Present {
     pub hurry: Hurry,
     /// Gaps without a leader, and elections.
     pub leaders: LeaderWatch,
+    /// What polling costs.
+    pub costs: Costs,
     /// The operations that hold ensembles, of all replicas. Who changes them has those judged again that they concern.
     pub operations: watch::Sender<OpenOperations>,
     known: RwLock<Ensembles>,
@@ -79,6 +83,7 @@ impl Present {
             } else {
                 self.board.remove(&name);
                 self.leaders.forget(&name);
+                self.costs.forget(&name);
             }
         }
     }
@@ -102,10 +107,21 @@ impl Present {
 
     /// A member's answer.
     pub fn probed(&self, name: &EnsembleName, pod: &str, now: Timestamp, learn: impl FnOnce(&mut ProbeMemory)) {
-        let known = self.change(|known| known.get_mut(name).map(|entry| learn(entry.probes.entry(pod.to_owned()).or_default())).is_some());
-        if known {
+        if self.note(name, pod, learn).is_some() {
             self.fold(name, now);
         }
+    }
+
+    /// An answer that reaches the board with the next fold.
+    pub fn note<T>(&self, name: &EnsembleName, pod: &str, learn: impl FnOnce(&mut ProbeMemory) -> T) -> Option<T> {
+        self.change(|known| known.get_mut(name).map(|entry| learn(entry.probes.entry(pod.to_owned()).or_default())))
+    }
+
+    /// Whether an ensemble has been healthy for a while under a leader that is seen, and no operation holds it.
+    pub fn is_calm(&self, name: &EnsembleName, now: Timestamp) -> bool {
+        let is_well = |status: &EnsembleStatus| status.health == Health::Serves && status.leader.is_some() && status.underway.is_none();
+        let is_free = self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
+        is_free && self.board.find(name).is_some_and(|row| is_well(&row.status) && row.status.since.plus_ms(CALM_MS) <= now)
     }
 
     /// The voting view, by a member that was asked for it just now.
@@ -148,11 +164,6 @@ impl Present {
         let spoke = |memory: &ProbeMemory| memory.srvr.is_some() || memory.not_serving_at.is_some();
         let is_mute = |memory: &ProbeMemory| memory.mute_since.is_some_and(|since| since.plus_ms(MUTE_MS) <= now) && !spoke(memory);
         self.remembers(name, pod, uid, |memory| memory.tls_only.is_none() && is_mute(memory))
-    }
-
-    /// Whether it is still worth asking the pod with that uid where its server writes: it told nothing yet, and was not asked so many times.
-    pub fn asks_directories(&self, name: &EnsembleName, pod: &str, uid: &str, times: u8) -> bool {
-        self.remembers(name, pod, uid, |memory| memory.directories.is_none() && memory.asked_directories < times)
     }
 
     /// Whether the package's public default makes a client the super-user of an ensemble, as was just tried.

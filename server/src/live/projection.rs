@@ -44,7 +44,10 @@ pub fn project(
     let mut sights: Vec<Sight<'_>> = observed
         .members
         .iter()
-        .map(|seen| Sight { memory: probes.get(&seen.pod).unwrap_or(&nothing), member: member::fold(seen, probes.get(&seen.pod), now) })
+        .map(|seen| Sight {
+            memory: probes.get(&seen.pod).unwrap_or(&nothing),
+            member: member::fold(seen, probes.get(&seen.pod), observed.startup.heap_mb, now),
+        })
         .collect();
     let voters = Voters::of(observed, &sights, told);
     voters.give(&mut sights, observed, told, &nothing);

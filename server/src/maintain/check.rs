@@ -12,8 +12,9 @@ use crate::{
     clock::Clock,
     cluster::{Cluster, needs},
     company::Company,
-    config::{ClusterConfig, Config},
+    config::{ClusterConfig, Config, PrometheusConfig},
     error::Error,
+    prometheus::Prometheus,
     store::Store,
 };
 
@@ -40,6 +41,7 @@ pub(super) async fn all(config: &Config, store: &Store) -> Report {
     let (mut rows, company, clusters) = tokio::join!(database(config, store), company(config), clusters);
     rows.extend(company);
     rows.extend(backups(config).await);
+    rows.extend(join_all(config.prometheus.iter().map(prometheus)).await);
     rows.extend(clusters.into_iter().flatten());
     let mut table = Table::new();
     table.load_preset(NOTHING).set_content_arrangement(ContentArrangement::Dynamic).set_header(["PART", "", "FOUND"]);
@@ -93,6 +95,14 @@ async fn company(config: &Config) -> Option<Row> {
         Err(error) => Err(error.to_string()),
     };
     Some(Row::of("company sign-in", found))
+}
+
+async fn prometheus(config: &PrometheusConfig) -> Row {
+    let found = match Prometheus(config).usages(&[]).await {
+        Ok(_) => Ok("it answers".into()),
+        Err(error) => Err(Error::internal("check its `url`, `matchers` and `token_file`").because(error).chain()),
+    };
+    Row::of(format!("Prometheus of {}", config.cluster), found)
 }
 
 async fn backups(config: &Config) -> Option<Row> {

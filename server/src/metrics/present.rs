@@ -1,17 +1,17 @@
 //! What is in memory at the moment of a scrape. Written anew each time, so that an ensemble that is gone leaves nothing behind.
 
-use std::sync::PoisonError;
+use std::sync::{Arc, PoisonError};
 
-use app::model::{EnsembleName, Health, Timestamp, fleet::ClusterState};
+use app::model::{EnsembleName, EnsembleStatus, Timestamp, fleet::ClusterState};
 use prometheus_client::{encoding::prometheus_text, metrics::gauge::Gauge, registry::Registry};
 
-use super::{Gauges, Labels, Metrics};
+use super::{Gauges, Labels, Metrics, members};
 
 /// What is known now.
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
-    /// Every ensemble's verdict, and whether what is done on purpose explains it.
-    pub verdicts: Vec<(EnsembleName, Health, bool)>,
+    /// Every ensemble.
+    pub statuses: Vec<Arc<EnsembleStatus>>,
     /// Every configured cluster.
     pub clusters: Vec<ClusterState>,
     /// Open operations of all replicas; `None` while Postgres does not answer.
@@ -57,9 +57,9 @@ impl Present {
         for (name, at) in &now.backed_up {
             self.backed_up.get_or_create(&named(name)).set(at.ms() / 1000);
         }
-        for (name, health, is_underway) in &now.verdicts {
+        for EnsembleStatus { name, health, underway, .. } in now.statuses.iter().map(Arc::as_ref) {
             let [cluster, namespace, ensemble] = named(name);
-            if *is_underway {
+            if underway.is_some() {
                 self.underway.get_or_create(&named(name)).set(1);
             }
             let labels = [cluster, namespace, ensemble, ("health", health.key().to_owned())];
@@ -90,12 +90,12 @@ fn named(name: &EnsembleName) -> Labels<3> {
 
 impl Metrics {
     /// Everything in Prometheus' text format 0.0.4.
-    pub fn exposition(&self, now: &Snapshot) -> String {
+    pub fn exposition(&self, now: &Snapshot, at: Timestamp) -> String {
         let _scraping = self.scraping.lock().unwrap_or_else(PoisonError::into_inner);
         self.present.write(now);
         let mut text = String::new();
         // Writing into a string does not fail.
-        let _ = prometheus_text::encode(&mut text, &self.registry);
+        let _ = prometheus_text::encode(&mut text, &self.registry).and_then(|()| members::write(&mut text, &now.statuses, at));
         text
     }
 }

@@ -1,8 +1,16 @@
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use app::model::{EnsembleName, Health, Permission, Timestamp, action::ActionKind, fleet::ClusterState, operation::OperationState};
+use app::model::{
+    EnsembleName, EnsembleStatus, Health, Permission, Timestamp, Underway,
+    action::ActionKind,
+    fleet::ClusterState,
+    member::{Load, Mntr, Source},
+    operation::OperationState,
+    survey::{Crowd, Filling, Survey, Usage, Validity},
+};
 
 use super::{Metrics, Snapshot};
+use crate::live::ensembles::ensemble;
 
 const DOCUMENT: &str = include_str!("../../../docs/permissions.md");
 
@@ -17,6 +25,26 @@ fn busy() -> Metrics {
     metrics
 }
 
+const AT: Timestamp = Timestamp::from_ms(1_795_442_540_000);
+
+/// An ensemble whose leader has every number.
+fn orders(health: Health, underway: Option<Underway>) -> Arc<EnsembleStatus> {
+    let load = Load { pending_syncs: Some(0), most_fds: Some(1_000), ..Load::default() };
+    let mntr = Mntr { data_size: Some(1 << 20), open_fds: Some(250), load, ..Mntr::default() };
+    let mut status = ensemble("orders").voters(3).leader(1).mntr(1, mntr, Source::Mntr).status();
+    status.members[0].behind = Some(0);
+    status.members[0].mntr.as_mut().unwrap().value.load.latency = Some(25);
+    status.members[0].survey = Survey {
+        clock_offset_s: Some(-2),
+        crowd: Some(Crowd { all: 1, busiest: 1, limit: 60 }),
+        certificate: Some(Validity { from: Timestamp::from_ms(0), until: AT }),
+        usage: Usage { cpu: Some(0.5), memory: Some(0.5), volume: Some(0.5), filling: Some(Filling { free: 3, per_day: 2 }) },
+        heap_mb: Some(8),
+        ..Survey::default()
+    };
+    Arc::new(EnsembleStatus { health, underway, ..status })
+}
+
 fn snapshot() -> Snapshot {
     let forbidden = vec![Permission::of("watch", "", "events")];
     let cluster = ClusterState {
@@ -28,7 +56,7 @@ fn snapshot() -> Snapshot {
         forbidden,
     };
     Snapshot {
-        verdicts: vec![(EnsembleName::new("alpha", "prod", "orders"), Health::AtRisk, true)],
+        statuses: vec![orders(Health::AtRisk, Some(Underway::Restarting))],
         clusters: vec![cluster],
         open_operations: Some(2),
         backed_up: vec![(EnsembleName::new("alpha", "prod", "orders"), Timestamp::from_ms(1_795_442_537_250))],
@@ -58,7 +86,7 @@ fn documented() -> BTreeMap<String, (String, String)> {
 
 #[test]
 fn every_exported_name_is_documented_with_its_kind_and_labels_and_no_other() {
-    assert_eq!(exported(&busy().exposition(&snapshot())), documented());
+    assert_eq!(exported(&busy().exposition(&snapshot(), AT)), documented());
 }
 
 #[test]
@@ -66,19 +94,19 @@ fn an_ensemble_has_one_verdict_and_one_that_is_gone_has_none() {
     let metrics = busy();
     let mut now = snapshot();
     let row = r#"menagerie_ensemble_verdict{cluster="alpha",namespace="prod",ensemble="orders",health="at_risk"} 1"#;
-    assert!(metrics.exposition(&now).lines().any(|line| line == row));
-    assert!(metrics.exposition(&now).contains("menagerie_ensemble_underway{"));
-    (now.verdicts[0].1, now.verdicts[0].2) = (Health::Serves, false);
-    let later = metrics.exposition(&now);
+    assert!(metrics.exposition(&now, AT).lines().any(|line| line == row));
+    assert!(metrics.exposition(&now, AT).contains("menagerie_ensemble_underway{"));
+    now.statuses = vec![orders(Health::Serves, None)];
+    let later = metrics.exposition(&now, AT);
     assert!(!later.contains("menagerie_ensemble_underway{"), "it would keep an alert silent");
     assert!(later.contains(r#"health="serves""#) && !later.contains(r#"health="at_risk""#));
-    now.verdicts.clear();
-    assert!(!metrics.exposition(&now).contains("menagerie_ensemble_verdict"));
+    now.statuses.clear();
+    assert!(!metrics.exposition(&now, AT).contains("menagerie_ensemble_verdict"));
 }
 
 #[test]
 fn without_postgres_open_operations_are_not_known_rather_than_none() {
-    let text = busy().exposition(&Snapshot { open_operations: None, ..snapshot() });
+    let text = busy().exposition(&Snapshot { open_operations: None, ..snapshot() }, AT);
     assert!(!text.contains("menagerie_operations_open") && text.contains("menagerie_can_record 0"));
 }
 
@@ -86,7 +114,7 @@ fn without_postgres_open_operations_are_not_known_rather_than_none() {
 fn a_method_that_somebody_made_up_is_no_label() {
     let metrics = busy();
     metrics.request("BREW", "(none)", 405, Duration::ZERO);
-    let text = metrics.exposition(&snapshot());
+    let text = metrics.exposition(&snapshot(), AT);
     assert!(text.contains(r#"method="other",route="(none)",class="4xx""#) && !text.contains("BREW"));
 }
 
@@ -94,7 +122,18 @@ fn a_method_that_somebody_made_up_is_no_label() {
 fn a_stream_counts_until_it_is_dropped() {
     let metrics = busy();
     let stream = metrics.stream("page");
-    assert!(metrics.exposition(&snapshot()).contains(r#"menagerie_streams_open{door="page"} 1"#));
+    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 1"#));
     drop(stream);
-    assert!(metrics.exposition(&snapshot()).contains(r#"menagerie_streams_open{door="page"} 0"#));
+    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 0"#));
+}
+
+#[test]
+fn numbers_of_members_are_in_base_units_and_what_is_unknown_is_absent() {
+    let text = busy().exposition(&snapshot(), AT);
+    let values = |name: &str| -> Vec<&str> {
+        text.lines().filter_map(|line| line.strip_prefix("menagerie_member_")?.strip_prefix(name)?.rsplit(' ').next()).collect()
+    };
+    let names = ["latency_seconds", "file_descriptors_ratio", "data_heap_ratio", "volume_left_seconds", "clock_offset_seconds"];
+    assert_eq!(names.map(values), [["0.0025"], ["0.25"], ["0.125"], ["129600"], ["2"]]);
+    assert_eq!(values("answer_age_seconds"), ["3"; 3]);
 }

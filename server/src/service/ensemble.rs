@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use app::{
     error::AppError,
-    model::{EnsembleName, EnsemblePage, EnsembleStatus, Verb, access::Rights, ensemble::Ability, plan::GuardFact},
+    model::{EnsembleName, EnsemblePage, EnsembleStatus, Verb, access::Rights, ensemble::Ability, plan::GuardFact, polling::Polling},
 };
 
 use super::{Services, objects::hideable, plan::verb};
@@ -41,6 +41,13 @@ impl Services {
             can_read_logs: rights.may(Verb::LogRead, name),
             can_read_audit,
             can_hide,
+            can_share: rights.may(Verb::Configure, name),
+            alerts: self.count_alerts_of(name),
+            polling: self
+                .present
+                .costs
+                .last(name, now)
+                .map(|used| Polling { used, budget: self.config.probe.budget(status.members.len()) }),
             status,
             accepted,
             operations,

@@ -6,10 +6,9 @@ use crate::metrics::Snapshot;
 impl Services {
     /// Everything that is counted.
     pub fn exposition(&self) -> String {
-        let verdicts =
-            self.present.board.statuses().iter().map(|status| (status.name.clone(), status.health, status.underway.is_some())).collect();
+        let statuses = self.present.board.statuses();
         let clusters = self.clusters.iter().map(|cluster| cluster.state()).collect();
         let open_operations = self.open_operations.borrow().as_ref().map(|open| open.len());
-        self.metrics.exposition(&Snapshot { verdicts, clusters, open_operations, backed_up: self.backed_up_at() })
+        self.metrics.exposition(&Snapshot { statuses, clusters, open_operations, backed_up: self.backed_up_at() }, self.clock.now())
     }
 }

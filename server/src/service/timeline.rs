@@ -18,6 +18,7 @@ use crate::{
     context::OpContext,
     error::Result,
     live::history::{between, suspects},
+    prometheus::Prometheus,
 };
 
 /// Points of a chart.
@@ -31,7 +32,9 @@ const UNWRITTEN: i64 = 2 * MINUTE;
 impl Services {
     /// The page.
     pub async fn open_timeline(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
-        let (series, entries) = (self.get_series(cx, name, query).await?, self.list_timeline(cx, name, query).await?);
+        let window = self.window(cx, name, query).await?;
+        let entries = self.page_of(name, &window, query).await?;
+        let (series, lacks_prometheus) = self.filled(name, window).await?;
         let mut yesterday = Vec::new();
         if series.step_ms * POINTS <= DAY {
             let earlier = self.store.read_series(name, Series { from: series.from.plus_ms(-DAY), lines: Vec::new(), ..series }).await?;
@@ -44,17 +47,43 @@ impl Services {
             None => None,
         };
         let (is_recording, can_read_logs) = (self.config.history.enabled, cx.rights().may(Verb::LogRead, name));
-        Ok(TimelinePage { ensemble: name.clone(), is_recording, can_read_logs, series, yesterday, entries, then, now: self.clock.now() })
+        Ok(TimelinePage {
+            ensemble: name.clone(),
+            is_recording,
+            can_read_logs,
+            series,
+            lacks_prometheus,
+            yesterday,
+            entries,
+            then,
+            now: self.clock.now(),
+        })
     }
 
     /// The numbers of its members.
     pub async fn get_series(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
-        Ok(self.store.read_series(name, self.window(cx, name, query).await?).await?)
+        Ok(self.filled(name, self.window(cx, name, query).await?).await?.0)
+    }
+
+    /// What is kept of these intervals, and in ranges of more than a day what Prometheus has of their gaps. Also whether that was asked in vain.
+    async fn filled(&self, name: &EnsembleName, window: Series) -> Result<(Series, bool)> {
+        let mut series = self.store.read_series(name, window).await?;
+        let is_worth_it = series.step_ms * POINTS > DAY && series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
+        let source = self.config.prometheus_of(&name.cluster).filter(|_| is_worth_it);
+        let Some((source, status)) = source.zip(self.status_of(name).ok()) else { return Ok((series, false)) };
+        let pods: Vec<_> = status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
+        let past = Prometheus(source).past(&name.namespace, &pods, &series).await;
+        past.iter().for_each(|past| series.fill(past));
+        Ok((series, past.is_err()))
     }
 
     /// What happened, newest first.
     pub async fn list_timeline(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Entries> {
-        let window = self.window(cx, name, query).await?.span();
+        self.page_of(name, &self.window(cx, name, query).await?, query).await
+    }
+
+    async fn page_of(&self, name: &EnsembleName, window: &Series, query: &TimelineQuery) -> Result<Entries> {
+        let window = window.span();
         self.entries(name, &(window.start..moment("before", &query.before)?.map_or(window.end, Timestamp::from)), PAGE).await
     }
 

@@ -17,6 +17,8 @@ pub type RecentCounts = Recent<(), Arc<Counts>>;
 pub struct Counts {
     ensembles: u32,
     open_operations: Option<u32>,
+    alerts: u32,
+    cordoned: Vec<(String, Vec<String>)>,
     clusters: Vec<ClusterState>,
 }
 
@@ -36,6 +38,8 @@ impl Services {
             verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
             ensembles: counts.ensembles,
             open_operations: counts.open_operations,
+            alerts: counts.alerts,
+            cordoned: counts.cordoned.clone(),
             clusters: counts.clusters.clone(),
             views: self.views(cx),
             can_record,
@@ -49,6 +53,8 @@ impl Services {
         Counts {
             ensembles: statuses.len() as u32,
             open_operations: ground.open.as_deref().map(seen),
+            alerts: self.count_alerts(scopes),
+            cordoned: self.cordoned(&statuses),
             clusters: live::fleet::counted(ground.clusters.clone(), &statuses),
         }
     }

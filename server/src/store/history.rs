@@ -10,7 +10,7 @@ pub use self::{packed::PackedSeries, timeline::TimelineRow};
 use super::{Result, Store, error::ask};
 
 impl Store {
-    /// Takes or renews the right to record clusters, and answers those that the holder has now. Leases count by Postgres' clock.
+    /// Takes or renews the right to record clusters, or to do whatever else has such a name, and answers those that the holder has now. Leases count by Postgres' clock.
     pub async fn lease_history(&self, holder: Uuid, clusters: &[String]) -> Result<Vec<String>> {
         let held = sqlx::query_scalar!(
             "insert into history_lease as old select distinct name, $1::uuid, now() + interval '30 seconds' from unnest($2::text[]) as name order by name

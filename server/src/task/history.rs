@@ -4,7 +4,7 @@
 mod outbox;
 mod recording;
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use app::model::timestamp::HOUR;
 use tokio::{
@@ -64,7 +64,7 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
 async fn lease(services: &Services, holder: Uuid, recording: &Mutex<Recording>) -> store::Result<()> {
     let mut names = services.present.names();
     names.sort();
-    let clusters: Vec<String> = names.iter().map(|name| name.cluster.clone()).collect();
+    let clusters: Vec<String> = names.iter().map(|name| &name.cluster).collect::<BTreeSet<_>>().into_iter().cloned().collect();
     let held = services.store.lease_history(holder, &clusters).await?;
     names.retain(|name| held.contains(&name.cluster));
     let new = recording.lock().await.keep_only(&names);

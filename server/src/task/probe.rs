@@ -1,6 +1,8 @@
 //! Asks every member how it is: `srvr` often, `mntr` seldom, jittered, never two questions to one member at once, and at once when its pod
 //! changed or somebody asks for it. It judges nothing: answers go to `live`, which folds them.
 
+mod kept;
+pub mod meter;
 pub mod open;
 mod pace;
 #[cfg(test)]
@@ -18,6 +20,7 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{clock::Clock, config::ProbeConfig, live::Present, metrics::Metrics};
+use kept::Room;
 use open::Open;
 use turns::Turns;
 use visit::{Report, Visit};
@@ -39,11 +42,18 @@ pub struct Prober {
     pub metrics: Arc<Metrics>,
 }
 
+/// What all visits have in common.
+struct Shared {
+    prober: Prober,
+    permits: Semaphore,
+    room: Room,
+}
+
 impl Prober {
     /// Asks until told to stop.
     pub async fn run(self, stop: CancellationToken) {
-        let prober = Arc::new(self);
-        let permits = Arc::new(Semaphore::new(prober.config.concurrency));
+        let shared = Arc::new(Shared { permits: Semaphore::new(self.config.concurrency), room: Room::of_process(), prober: self });
+        let prober = &shared.prober;
         let mut turns = Turns::new(&prober.config);
         let mut visits = JoinSet::new();
         let mut changes = prober.present.board.watch();
@@ -66,7 +76,7 @@ impl Prober {
             let now = Instant::now();
             turns.follow(&prober.present.all_observed(), &prober.present.hurry.take(), now);
             for visit in turns.due(now) {
-                visits.spawn(pay(prober.clone(), permits.clone(), visit));
+                visits.spawn(pay(shared.clone(), visit));
             }
         }
     }
@@ -74,14 +84,15 @@ impl Prober {
     /// Members are asked four times as often while something is wrong, for as long as that is news.
     fn pace(&self, report: &Report) -> Duration {
         let usual = Duration::from_millis(self.config.srvr_interval_ms);
-        let row = self.present.board.find(&report.name);
-        let troubled = row.is_some_and(|row| pace::troubled(&row.status, &report.pod, self.clock.now()));
+        let row = (!report.was_routine).then(|| self.present.board.find(&report.visit.name)).flatten();
+        let troubled = row.is_some_and(|row| pace::troubled(&row.status, &report.visit.place.pod, self.clock.now()));
         if troubled { usual / 4 } else { usual }
     }
 }
 
-async fn pay(prober: Arc<Prober>, permits: Arc<Semaphore>, visit: Visit) -> Report {
+async fn pay(shared: Arc<Shared>, visit: Visit) -> Report {
     // The semaphore is never closed; without a permit the visit would merely be one too many.
-    let _permit = permits.acquire_owned().await;
-    visit.pay(&prober).await
+    let _permit = shared.permits.acquire().await;
+    // On the heap only once it begins: hundreds wait for a permit, and a visit under way is large.
+    Box::pin(visit.pay(&shared.prober, &shared.room)).await
 }

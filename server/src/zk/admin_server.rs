@@ -3,16 +3,17 @@
 
 mod answer;
 mod exchange;
+mod pairs;
 mod snapshot;
 
 use std::time::Duration;
 
-use app::model::{MyId, member::Mntr};
+use app::model::{MyId, Timestamp, member::Mntr};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 pub use self::snapshot::{SnapshotError, snapshot};
 use crate::{
-    observed::{Answer, Directories},
+    observed::{Answer, Conf},
     zk::clients::{Connection, Connections, Dump, PathsBySession, WatchSummary},
 };
 
@@ -51,9 +52,9 @@ pub async fn server_stats(stream: impl Stream, limit: Duration) -> Result<Answer
     answer::server_stats(&exchange::get(stream, "server_stats", limit).await?)
 }
 
-/// `configuration` (3.5 on): where the server writes; `None` while it does not serve.
-pub async fn directories(stream: impl Stream, limit: Duration) -> Result<Option<Directories>, AdminError> {
-    answer::directories(&exchange::get(stream, "configuration", limit).await?)
+/// `configuration` (3.5 on): what the server runs with; `None` while it does not serve.
+pub async fn conf(stream: impl Stream, limit: Duration) -> Result<Option<Conf>, AdminError> {
+    answer::conf(&exchange::get(stream, "configuration", limit).await?)
 }
 
 /// `connections` (3.5 on): who is connected.
@@ -81,6 +82,12 @@ pub async fn most_per_address(stream: impl Stream, limit: Duration) -> Result<u3
     answer::most_per_address(&exchange::get(stream, "configuration", limit).await?)
 }
 
+/// The same, with the time by the server's clock.
+pub async fn limit_and_time(stream: impl Stream, limit: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
+    let (body, at) = exchange::dated(stream, "configuration", limit).await?;
+    Ok((answer::most_per_address(&body)?, at))
+}
+
 /// A stream to the AdminServer's port.
-pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
-impl<T: AsyncRead + AsyncWrite + Unpin + Send + 'static> Stream for T {}
+pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}

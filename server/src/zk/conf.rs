@@ -1,13 +1,15 @@
-//! The answer to the four letter word `conf`, of which only the directories are read.
+//! The answer to the four letter word `conf`, of which the directories and some settings are read.
+
+use app::model::survey::REPORTED_SETTINGS;
 
 use super::refusal::{self, Refusal};
-use crate::observed::Directories;
+use crate::observed::{Conf, Directories};
 
 /// What a server answered to `conf`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// Where it writes.
-    Told(Directories),
+    /// What it runs with.
+    Told(Conf),
     /// It does not serve.
     NotServing,
     /// `conf` is not on the whitelist (the default from 3.5.3 on).
@@ -26,18 +28,19 @@ pub fn parse(text: &str) -> Result<Reply, NotConf> {
         Some(Refusal::NotWhitelisted) => return Ok(Reply::NotWhitelisted),
         None => {}
     }
-    let told = value(text, "dataDir=").zip(value(text, "dataLogDir=")).map(|(data, log)| Directories::new(data, log));
-    told.map(Reply::Told).ok_or_else(|| NotConf(text.chars().take(80).collect()))
+    let (data, log) = value(text, "dataDir").zip(value(text, "dataLogDir")).ok_or_else(|| NotConf(text.chars().take(80).collect()))?;
+    let settings = REPORTED_SETTINGS.map(|key| value(text, key)?.parse().ok());
+    Ok(Reply::Told(Conf { directories: Directories::new(data, log), settings }))
 }
 
-/// Whether nothing more is needed: both directories have come, or it is one of the short answers.
+/// Whether nothing more is needed: the last of the settings has come, or it is one of the short answers. A standalone server ends before.
 pub fn complete(text: &str) -> bool {
     let whole = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
-    value(whole, "dataLogDir=").is_some() || refusal::complete(text)
+    value(whole, "syncLimit").is_some() || refusal::complete(text)
 }
 
 fn value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
-    text.lines().find_map(|line| line.strip_prefix(key)).filter(|value| !value.is_empty())
+    text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('=')).filter(|value| !value.is_empty())
 }
 
 #[cfg(test)]
@@ -48,15 +51,15 @@ mod tests {
 
     #[test]
     fn the_directories_are_read_without_the_folder_of_the_format() {
-        let told = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
-        assert_eq!(parse(LEADER), Ok(Reply::Told(told)));
+        let directories = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
+        assert_eq!(parse(LEADER), Ok(Reply::Told(Conf { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
     }
 
     #[test]
-    fn it_is_complete_with_the_line_of_the_log() {
+    fn it_is_complete_with_the_line_of_the_last_setting() {
         let until = |end: &str| &LEADER[..LEADER.find(end).unwrap()];
-        assert!(complete(until("dataLogSize")) && complete(LEADER));
-        assert!(!complete(until("/version-2\ndataLogSize")) && !complete(until("dataLogDir")));
+        assert!(complete(until("electionAlg")) && complete(LEADER));
+        assert!(!complete(until("\nelectionAlg")) && !complete(until("syncLimit")));
     }
 
     #[test]

@@ -14,7 +14,7 @@ use super::{
     refusal::{self, Refusal},
     srvr,
 };
-use crate::observed::{Answer, Directories};
+use crate::observed::{Answer, Conf};
 
 /// An answer that grows beyond this is not one of ZooKeeper's: the longest, `mntr`, has about 20 KiB.
 const LONGEST_ANSWER: usize = 64 * 1024;
@@ -63,18 +63,18 @@ pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) 
 pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Option<Mntr>, AskError> {
     let text = ask(stream, "mntr", limit, mntr::complete, Some(END_OF_MNTR)).await?;
     match mntr::parse(&text) {
-        Ok(mntr::Reply::Mntr(mntr)) => Ok(Some(mntr)),
+        Ok(mntr::Reply::Mntr(mntr)) => Ok(Some(*mntr)),
         Ok(mntr::Reply::NotServing) => Ok(None),
         Ok(mntr::Reply::NotWhitelisted) => Err(AskError::NotWhitelisted),
         Err(error) => Err(AskError::Foreign(error.to_string())),
     }
 }
 
-/// Asks `conf` where the server writes; `None` while it does not serve.
-pub async fn directories(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Option<Directories>, AskError> {
-    let text = ask(stream, "conf", limit, conf::complete, None).await?;
+/// Asks `conf` what the server runs with; `None` while it does not serve.
+pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Option<Conf>, AskError> {
+    let text = ask(stream, "conf", limit, conf::complete, Some(END_OF_MNTR)).await?;
     match conf::parse(&text) {
-        Ok(conf::Reply::Told(directories)) => Ok(Some(directories)),
+        Ok(conf::Reply::Told(conf)) => Ok(Some(conf)),
         Ok(conf::Reply::NotServing) => Ok(None),
         Ok(conf::Reply::NotWhitelisted) => Err(AskError::NotWhitelisted),
         Err(error) => Err(AskError::Foreign(error.to_string())),

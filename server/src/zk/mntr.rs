@@ -9,7 +9,7 @@ use super::refusal::{self, Refusal};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
     /// The keys we read.
-    Mntr(Mntr),
+    Mntr(Box<Mntr>),
     /// It runs without a leader, or is not yet in step with one.
     NotServing,
     /// `mntr` is not on the whitelist (the default from 3.5.3 on).
@@ -32,7 +32,7 @@ pub fn parse(text: &str) -> Result<Reply, NotMntr> {
         return Err(NotMntr(text.chars().take(80).collect()));
     }
     let pairs = text.lines().filter_map(|line| line.strip_prefix("zk_")?.split_once('\t'));
-    Ok(Reply::Mntr(collect(pairs)))
+    Ok(Reply::Mntr(collect(pairs).into()))
 }
 
 /// Whether the text is one of the short answers. A full one has no last key to wait for: it ends with a silence.
@@ -55,6 +55,8 @@ pub fn collect<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             "watch_count" => mntr.watches = count(value),
             "ephemerals_count" => mntr.ephemerals = count(value),
             "open_file_descriptor_count" => mntr.open_fds = count(value),
+            "max_file_descriptor_count" => mntr.load.most_fds = count(value),
+            "pending_syncs" => mntr.load.pending_syncs = count(value),
             "cnt_readlatency" | "cnt_updatelatency" | "readlatency_count" | "updatelatency_count" => {
                 add(&mut mntr.load.requests.get_or_insert_default().count, value)
             }
@@ -94,7 +96,7 @@ mod tests {
 
     fn read(text: &str) -> Mntr {
         match parse(text).unwrap() {
-            Reply::Mntr(mntr) => mntr,
+            Reply::Mntr(mntr) => *mntr,
             other => panic!("{other:?}"),
         }
     }
@@ -112,7 +114,13 @@ mod tests {
             watches: Some(2),
             ephemerals: Some(6),
             open_fds: Some(50),
-            load: Load { requests: Some(Spent { count: 329, ms: 2_116 }), fsyncs: Some(Spent { count: 492, ms: 825 }), heap: None },
+            load: Load {
+                requests: Some(Spent { count: 329, ms: 2_116 }),
+                fsyncs: Some(Spent { count: 492, ms: 825 }),
+                most_fds: Some(20_000),
+                pending_syncs: Some(0),
+                ..Load::default()
+            },
         };
         assert_eq!(mntr, expected);
     }

@@ -12,7 +12,7 @@ use tokio::time::{Duration, Instant, timeout};
 use crate::support::{
     actor,
     members::Members,
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, known, test_cluster},
     people::somebody,
     postgres::TestDatabase,
 };
@@ -34,9 +34,7 @@ async fn audited(panel: &TestPanel, actor: &str) -> Vec<(AuditAction, AuditResul
 async fn what_may_not_be_seen_is_neither_listed_nor_counted() {
     let (panel, _database) = panel().await;
     let shared = Members::shared().await;
-    panel
-        .until("an ensemble is known", async || panel.panel.services.present.names().iter().any(|name| name.namespace == shared.namespace))
-        .await;
+    known(&panel).await;
     let mei = somebody(&panel, "mei", "viewer", &format!("test/{}", shared.namespace)).await;
     let nobody = somebody(&panel, "li", "", "").await;
     let fleet = panel.panel.services.list_fleet(&actor::admin("admin"), &FleetQuery::default()).unwrap();
@@ -56,9 +54,7 @@ async fn a_change_of_binding_acts_on_an_open_stream_within_a_second() {
     let (panel, _database) = panel().await;
     let shared = Members::shared().await;
     let scope = format!("test/{}", shared.namespace);
-    panel
-        .until("an ensemble is known", async || panel.panel.services.present.names().iter().any(|name| name.namespace == shared.namespace))
-        .await;
+    known(&panel).await;
     let mei = somebody(&panel, "mei", "viewer", &scope).await;
     let mut stream = mei.get("/events/fleet").await.bytes_stream();
     let first = String::from_utf8(stream.next().await.unwrap().unwrap().to_vec()).unwrap();

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Addresses beside the pages that only people who are signed in may use, with something in place of each parameter.
-const PROGRAMS: [(&str, &str); 49] = [
+const PROGRAMS: [(&str, &str); 57] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -37,6 +37,14 @@ const PROGRAMS: [(&str, &str); 49] = [
     ("POST", "/ensembles/nothing/nothing/nothing/backups"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/restore"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/snapshot"),
+    ("POST", "/ensembles/nothing/nothing/nothing/status-links"),
+    ("POST", "/ensembles/nothing/nothing/nothing/status-links/nothing/revoke"),
+    ("POST", "/alerts/nothing/acknowledge"),
+    ("POST", "/alerts/mutes"),
+    ("POST", "/alerts/mutes/nothing/remove"),
+    ("POST", "/alerts/rules"),
+    ("POST", "/alerts/rules/nothing/remove"),
+    ("POST", "/alerts/receivers/nothing/test"),
     ("POST", "/create"),
     ("POST", "/packages/nothing/publish"),
     ("POST", "/packages/nothing/operator"),
@@ -64,7 +72,7 @@ const PROGRAMS: [(&str, &str); 49] = [
 ];
 
 /// Addresses that everybody may use.
-const OPEN: [&str; 9] = [
+const OPEN: [&str; 10] = [
     "/login",
     "/login/company",
     "/login/company/back",
@@ -74,6 +82,7 @@ const OPEN: [&str; 9] = [
     "/healthz",
     "/readyz",
     "/enter/nothing",
+    "/status",
 ];
 
 /// Calls of pages, as the framework has registered them.
@@ -120,7 +129,7 @@ fn every_address_of_the_router_is_walked_here() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_stranger_gets_to_the_sign_in_page_and_no_further() {
     let (panel, _database) = panel().await;
-    for path in pages().iter().filter(|path| *path != "/login") {
+    for path in pages().iter().filter(|path| !OPEN.contains(&path.as_str())) {
         let answer = ask(&panel, "GET", path).await;
         assert_eq!(answer.status(), 303, "{path}");
         assert!(TestPanel::leads_to(&answer).starts_with("/login"), "{path}");
@@ -128,6 +137,7 @@ async fn a_stranger_gets_to_the_sign_in_page_and_no_further() {
     for (method, path) in programs() {
         assert_eq!(ask(&panel, &method, &path).await.status(), 401, "{method} {path}");
     }
+    assert_eq!(ask(&panel, "GET", "/status").await.status(), 404, "without its link");
     for path in ["/login", "/healthz", "/readyz"] {
         assert_eq!(ask(&panel, "GET", path).await.status(), 200, "{path}");
     }

@@ -90,7 +90,7 @@ async fn an_api_server_accepts_all_that_the_chart_can_make_and_openshift_is_told
         "postgres": {"enabled": true, "storageClass": "standard"},
         "access": {"portForward": true, "operators": true, "packages": true, "packagesNamespace": "default"},
         "ingress": {"enabled": true, "className": "nginx", "host": "tools.example", "path": "/menagerie/", "tlsSecret": "tools-tls"},
-        "metrics": {"enabled": true},
+        "metrics": {"enabled": true, "dashboard": true},
         "networkPolicy": {
             "enabled": true, "from": [{"namespaceSelector": {}}], "metricsFrom": [{"podSelector": {"matchLabels": {"app": "prometheus"}}}],
         },

@@ -6,7 +6,7 @@ use server::http::ui::addresses;
 
 use crate::support::{
     members::Members,
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, known, test_cluster},
     postgres::TestDatabase,
 };
 
@@ -37,9 +37,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
     panel.sign_in().await;
-    panel
-        .until("an ensemble is known", async || panel.panel.services.present.names().iter().any(|name| name.namespace == shared.namespace))
-        .await;
+    known(&panel).await;
     let (sentences, name) = (english(), ["test", shared.namespace.as_str(), "zk", "remove"]);
     assert!(sentences.len() > 200);
     let mut left = Vec::new();

@@ -39,6 +39,14 @@ fn given(file: &str) -> BTreeSet<Permission> {
     given
 }
 
+fn given_by_all() -> BTreeSet<Permission> {
+    ["read.yaml", "reach.yaml", "act.yaml", "packages.yaml", "operators.yaml"].into_iter().flat_map(given).collect()
+}
+
+fn taken(asked: &[Asked]) -> BTreeSet<Permission> {
+    asked.iter().flat_map(Asked::took).collect()
+}
+
 #[test]
 fn the_role_for_acting_gives_what_the_actions_need_and_no_more() {
     let of = |action| DriverKind::ALL.into_iter().flat_map(move |driver| needs(action, driver));
@@ -57,25 +65,24 @@ fn the_role_for_reading_writes_nothing_and_reads_no_secret() {
 }
 
 #[test]
-#[ignore = "reads what all the other tests did: deploy/local/test.sh runs it after them"]
-fn the_tests_asked_for_all_that_the_roles_give_and_for_nothing_else() {
+#[ignore = "reads what all the other tests did: `make test` runs it after them"]
+fn the_tests_asked_for_nothing_but_what_the_roles_give() {
     let asked = Asked::all(PANEL);
     let refused: Vec<_> = asked.iter().filter(|asked| asked.refused()).collect();
     assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), asked.len());
 
-    let took: BTreeSet<Permission> = asked.iter().flat_map(Asked::took).collect();
-    let given: BTreeSet<Permission> =
-        ["read.yaml", "reach.yaml", "act.yaml", "packages.yaml", "operators.yaml"].into_iter().flat_map(given).collect();
-    let unused: Vec<_> = given.difference(&took).filter(|permission| !NOT_ASKED_FOR_HERE.contains(permission)).collect();
-    assert!(unused.is_empty(), "given and never used: {unused:?}");
+    let (took, given) = (taken(&asked), given_by_all());
     let elsewhere: Vec<_> = took.difference(&given).filter(|permission| !FOR_EVERYBODY.contains(permission)).collect();
     assert!(elsewhere.is_empty(), "used and not given by the roles: {elsewhere:?}");
     let others: BTreeSet<_> = asked.iter().filter(|asked| asked.took().is_empty()).map(|asked| asked.address.as_str()).collect();
     assert_eq!(others, BTreeSet::from(BESIDE_OBJECTS), "asked for beside objects");
-    println!(
-        "{} requests, none refused; {} permissions given, {} of them used",
-        asked.len(),
-        given.len(),
-        given.intersection(&took).count()
-    );
+    println!("{} requests, none refused; {} of {} permissions used", asked.len(), given.intersection(&took).count(), given.len());
+}
+
+#[test]
+#[ignore = "reads what all the other tests did, the long ones too: `make test-all` runs it after them"]
+fn the_tests_asked_for_all_that_the_roles_give() {
+    let (took, given) = (taken(&Asked::all(PANEL)), given_by_all());
+    let unused: Vec<_> = given.difference(&took).filter(|permission| !NOT_ASKED_FOR_HERE.contains(permission)).collect();
+    assert!(unused.is_empty(), "given and never used: {unused:?}");
 }

@@ -4,6 +4,8 @@
 
 mod access;
 mod access_matrix;
+mod alert_faults;
+mod alerts;
 mod archive;
 mod backups;
 mod bad_input;
@@ -28,6 +30,7 @@ mod driver_pravega;
 mod driver_pravega_votes;
 mod driver_stackable;
 mod forbidden;
+mod forecasts;
 mod installed;
 mod kept_volumes;
 mod language;
@@ -73,11 +76,13 @@ mod rest_retries;
 mod rest_streams;
 mod rooms;
 mod sign_in;
+mod status_page;
 mod store_audit;
 mod store_operations;
 mod store_schema;
 mod surroundings;
 mod timeline;
+mod timeline_charts;
 mod traps;
 mod wild;
 mod zk_members;
@@ -118,6 +123,7 @@ mod support {
     pub mod process;
     pub mod provider;
     pub mod proxy;
+    pub mod receivers;
     pub mod shell;
     pub mod silent;
     pub mod wire;

@@ -21,7 +21,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a second node, which other tests would count: deploy/local/test.sh runs it on a cluster that they do not use"]
+#[ignore = "a second node, which other tests would count: `make test-all` runs it on a cluster that they do not use"]
 async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;

@@ -177,7 +177,7 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "no other test may have a ZookeeperCluster of its own meanwhile: deploy/local/test.sh runs it alone"]
+#[ignore = "no other test may have a ZookeeperCluster of its own meanwhile: `make test-all` runs it alone"]
 async fn an_operator_is_upgraded_and_keeps_its_own_fields_unless_others_live_on_the_definition() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;

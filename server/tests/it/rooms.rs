@@ -6,18 +6,33 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const ROOMS: [&str; 13] =
-    ["archive", "command", "company", "local", "maintain", "http", "service", "task", "live", "store", "cluster", "zk", "serve"];
+const ROOMS: [&str; 15] = [
+    "archive",
+    "notify",
+    "prometheus",
+    "command",
+    "company",
+    "local",
+    "maintain",
+    "http",
+    "service",
+    "task",
+    "live",
+    "store",
+    "cluster",
+    "zk",
+    "serve",
+];
 
 /// What each room may name of the others; the floor (config, clock, context, error, observed, seal) is free for all.
 fn may_name(room: &str) -> &'static [&'static str] {
     match room {
         "serve" => &["http", "task", "service"],
         "local" => &["serve", "service", "cluster"],
-        "maintain" => &["service", "store", "cluster", "company", "archive"],
+        "maintain" => &["service", "store", "cluster", "company", "archive", "prometheus"],
         "http" => &["service"],
-        "service" => &["live", "store", "cluster", "zk", "company", "archive"],
-        "task" => &["service", "live", "store", "cluster", "zk"],
+        "service" => &["live", "store", "cluster", "zk", "company", "archive", "notify", "prometheus"],
+        "task" => &["service", "live", "store", "cluster", "zk", "notify", "prometheus"],
         _ => &[],
     }
 }

@@ -4,16 +4,21 @@ use app::model::{
     EnsembleName, Health, Timestamp,
     series::{Metric, Series},
     status::KubeEvent,
-    timeline::{Event, TimelineQuery},
+    timeline::{Event, MemberEvent, TimelineQuery},
     timestamp::{DAY, HOUR, MINUTE},
 };
-use kube::api::{Patch, PatchParams};
+use k8s_openapi::api::core::v1::ConfigMap;
+use kube::{
+    Api,
+    api::{DeleteParams, Patch, PatchParams},
+};
 use serde_json::json;
 use server::{
     clock::Clock,
     store::{PackedSeries, TimelineRow},
 };
 use sqlx::Executor;
+use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     ensemble::TestEnsemble,
@@ -90,6 +95,67 @@ async fn what_happened_while_postgres_was_away_is_on_the_timeline_with_its_cause
     assert!(has(&format!("timeline?before={}", mended.rfc3339()), "Pod zk-2, Killing").await);
     until("there is a latency", 240, async || has("series", "latency").await).await;
     assert!(has("series?range=2h", r#""field":"range""#).await && has("series?at=noon", r#""field":"at""#).await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_setting_that_somebody_else_changed_is_on_the_timeline_with_both_values() {
+    let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 1).await, TestDatabase::new().await);
+    let mut config = config(&database.url(), vec![ensemble.cluster()]);
+    config.history.enabled = true;
+    let (panel, name) = (TestPanel::start(config).await, ensemble.name());
+    let recorded = async || {
+        let states = database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
+        states.values().any(|state| state.members.iter().any(|member| member.settings[3].is_some()))
+    };
+    until("its settings are recorded", 240, recorded).await;
+
+    let maps = Api::<ConfigMap>::namespaced(ensemble.client.clone(), &ensemble.namespace);
+    let zoo_cfg = maps.get("zk-config").await.unwrap().data.unwrap()["zoo.cfg"].clone() + "maxSessionTimeout=77000\n";
+    maps.patch("zk-config", &PatchParams::default(), &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}}))).await.unwrap();
+    ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
+    let changes = async || {
+        let entries = panel.panel.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+        let setting = |(_, event)| match event {
+            Event::Member { pod, what: MemberEvent::Setting { key, from, to } } => Some((pod, key, from < to, to)),
+            _ => None,
+        };
+        entries.into_iter().filter_map(setting).collect::<Vec<_>>()
+    };
+    until("the change is recorded", 240, async || !changes().await.is_empty()).await;
+    assert_eq!(changes().await, [("zk-0".into(), "maxSessionTimeout".into(), true, 77_000)]);
+}
+
+/// Two replicas age the rows while late ones arrive and somebody reads.
+#[tokio::test(flavor = "multi_thread")]
+async fn ageing_under_load_hides_no_peak_from_a_reader_and_loses_none() {
+    let (database, now) = (TestDatabase::new().await, Clock.now());
+    let (store, hour) = (&database.store, now.plus_ms(-3 * DAY).floor(HOUR));
+    let names: Vec<_> = (0..8).map(|number| EnsembleName::new("alpha", "orders", format!("zk-{number}"))).collect();
+    let peaks = async |name| store.read_series(name, Series::new(hour, HOUR, MINUTE)).await.unwrap().peaks(Metric::Lag);
+    let is_written = CancellationToken::new();
+    let write_and_read = async {
+        for minute in 0..60 {
+            let mut series = Series::new(hour.plus_ms(i64::from(minute) * MINUTE), MINUTE, 10_000);
+            series.note(Metric::Lag, 1, series.from, minute);
+            let rows: Vec<_> = names.iter().map(|name| (name.clone(), PackedSeries::of(&series).unwrap())).collect();
+            store.keep_series(&rows).await.unwrap();
+            let so_far: Vec<_> = (0..60).map(|then| (then <= minute).then_some(then)).collect();
+            assert_eq!(peaks(&names[minute as usize % names.len()]).await, so_far);
+        }
+        is_written.cancel();
+    };
+    let age = async || {
+        while !is_written.is_cancelled() {
+            store.age_history(now).await.unwrap();
+        }
+    };
+    tokio::join!(write_and_read, age(), age());
+    store.age_history(now).await.unwrap();
+    for name in &names {
+        assert_eq!(peaks(name).await, (0..60).map(Some).collect::<Vec<_>>());
+    }
+    let tiers: Vec<i16> = sqlx::query_scalar("select distinct tier from series").fetch_all(&database.pool).await.unwrap();
+    assert_eq!(tiers, [2]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -55,7 +55,7 @@ impl Wired {
         present.observe(observed, None, Clock.now());
         // An AdminServer that is silent once is left alone for a minute: on a busy machine it gets its time.
         let timeout_ms = if admin { 3_000 } else { 500 };
-        let config = ProbeConfig { srvr_interval_ms: 200, mntr_interval_ms: 1_000, timeout_ms, concurrency: 8 };
+        let config = ProbeConfig { srvr_interval_ms: 200, mntr_interval_ms: 1_000, survey_interval_s: 0, timeout_ms, concurrency: 8 };
         let prober = Prober { present: present.clone(), open: plainly(), config, clock: Clock, metrics: Default::default() };
         let stop = CancellationToken::new();
         tokio::spawn(prober.run(stop.clone()));
@@ -130,6 +130,7 @@ fn observed(wires: &[Wire]) -> ObservedEnsemble {
         uid: "sts".into(),
         resource_version: "1".into(),
         created_at: None,
+        labels: Default::default(),
         driver: DriverKind::StatefulSet,
         layout: Layout::Other,
         membership: Default::default(),
@@ -240,9 +241,18 @@ async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_doe
         };
         timeout(Duration::from_secs(60), reached).await.expect("it is asked again and again");
     };
-    let (before, asked) = (plainly(), quietly());
-    more(&quietly, asked + 15).await;
-    assert!(plainly() - before <= 2, "{} questions at the client port", plainly() - before);
+    let heard = || wired.present.board.find(&wired.name).and_then(|row| row.status.members[0].srvr.clone()).expect("it has answered");
+    // The second time after the server has closed what was kept.
+    for _ in 0..2 {
+        let before = (plainly(), quietly());
+        for _ in 0..15 {
+            let last = heard().at;
+            more(&|| usize::from(heard().at > last), 1).await;
+        }
+        let opened = (plainly() - before.0, quietly() - before.1);
+        assert!(opened.0 <= 2 && opened.1 <= 1, "{opened:?} connections to the client port and the AdminServer");
+        wired.admins[0].closes();
+    }
     wired.admins[0].becomes(Mode::Hang);
     more(&plainly, plainly() + 5).await;
     let status = wired.present.board.find(&wired.name).expect("it is known").status;

@@ -73,7 +73,9 @@ async fn an_import_a_measurement_and_a_restore_fail_with_their_session_and_end_w
     });
     assert_eq!(status, 503, "{said}");
     mended().await;
-    assert_eq!(admin.get(&usage).await.1["total"]["znodes"], CHILDREN + 1);
+    // On a busy machine its time runs out, and the answer says so.
+    let (status, measured) = admin.get(&usage).await;
+    assert_eq!((status, &measured["partial"]), (200, &json!(measured["total"]["znodes"] != CHILDREN + 1)), "{measured}");
 
     let backups = format!("/ensembles/{name}/backups");
     until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;

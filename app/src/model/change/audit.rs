@@ -124,11 +124,27 @@ pub enum AuditAction {
     RestoreBackup,
     /// A member was asked for its own snapshot.
     TakeSnapshot,
+    /// Somebody took an alert on.
+    AcknowledgeAlert,
+    /// Alerts were muted.
+    MuteAlerts,
+    /// That was ended early.
+    UnmuteAlerts,
+    /// A rule of alerts got another limit or duration.
+    SetThreshold,
+    /// It lost them again.
+    RemoveThreshold,
+    /// A test message was sent.
+    TestReceiver,
+    /// A link to a status page was made.
+    CreateStatusLink,
+    /// It was revoked.
+    RevokeStatusLink,
 }
 
 impl AuditAction {
     /// All of them.
-    pub const ALL: [AuditAction; 56] = [
+    pub const ALL: [AuditAction; 64] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -185,6 +201,14 @@ impl AuditAction {
         AuditAction::BackUp,
         AuditAction::RestoreBackup,
         AuditAction::TakeSnapshot,
+        AuditAction::AcknowledgeAlert,
+        AuditAction::MuteAlerts,
+        AuditAction::UnmuteAlerts,
+        AuditAction::SetThreshold,
+        AuditAction::RemoveThreshold,
+        AuditAction::TestReceiver,
+        AuditAction::CreateStatusLink,
+        AuditAction::RevokeStatusLink,
     ];
 
     /// The word in URLs and in the database.
@@ -246,6 +270,14 @@ impl AuditAction {
             AuditAction::BackUp => "back_up",
             AuditAction::RestoreBackup => "restore_backup",
             AuditAction::TakeSnapshot => "take_snapshot",
+            AuditAction::AcknowledgeAlert => "acknowledge_alert",
+            AuditAction::MuteAlerts => "mute_alerts",
+            AuditAction::UnmuteAlerts => "unmute_alerts",
+            AuditAction::SetThreshold => "set_threshold",
+            AuditAction::RemoveThreshold => "remove_threshold",
+            AuditAction::TestReceiver => "test_receiver",
+            AuditAction::CreateStatusLink => "create_status_link",
+            AuditAction::RevokeStatusLink => "revoke_status_link",
         }
     }
 

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{
     EnsembleStatus, Permission, Timestamp, action::ActionKind, backup::Backups, findings::Acceptance, operation::OperationRow,
-    package::ActionRow, plan::GuardFact,
+    package::ActionRow, plan::GuardFact, polling::Polling,
 };
 
 /// What can be done to an ensemble now, with the reason where it cannot.
@@ -66,6 +66,12 @@ pub struct EnsemblePage {
     pub can_read_audit: bool,
     /// Whether whoever looks may say that it is no ensemble.
     pub can_hide: bool,
+    /// Whether whoever looks may make links to its status page.
+    pub can_share: bool,
+    /// How many of its alerts fire.
+    pub alerts: u32,
+    /// What this replica's polls cost it; nothing in the first minute.
+    pub polling: Option<Polling>,
     /// What was accepted of its findings.
     pub accepted: Vec<Acceptance>,
     /// Its newest operations.

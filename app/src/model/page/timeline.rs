@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{
     EnsembleName, Health, MemberState, MyId, Timestamp, Underway,
+    alert::{AlertEvent, Rule},
     finding::Finding,
     operation::OperationRow,
     past::PastState,
@@ -27,7 +28,7 @@ pub struct TimelineQuery {
     pub before: String,
 }
 
-/// Something that happened. `Health` and `Kubernetes` are stored as JSON.
+/// Something that happened. `Health`, `Kubernetes` and `Alert` are stored as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
@@ -51,6 +52,8 @@ pub enum Event {
     Kubernetes(KubeEvent),
     /// An operation was asked for.
     Operation(OperationRow),
+    /// Something happened to an alert; a mute may be of every rule.
+    Alert { rule: Option<Rule>, what: AlertEvent },
     /// A number rose far above what it had been.
     Spike { myid: MyId, metric: Metric, from: u32, to: u32 },
 }
@@ -74,6 +77,15 @@ pub enum MemberEvent {
     Role(MemberState, MemberState),
     /// From one version to another.
     Version(String, String),
+    /// It runs with another value of a setting, whoever changed it.
+    Setting {
+        /// As in `zoo.cfg`.
+        key: String,
+        /// Before.
+        from: u32,
+        /// Now.
+        to: u32,
+    },
 }
 
 /// An event with its time.
@@ -112,6 +124,8 @@ pub struct TimelinePage {
     pub can_read_logs: bool,
     /// Its numbers.
     pub series: Series,
+    /// Whether the configured Prometheus was asked for gaps in them, and failed.
+    pub lacks_prometheus: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
     /// What happened in the range.

@@ -35,6 +35,12 @@ pub struct Viewer {
     pub ensembles: u32,
     /// Operations that are open; `None` when Postgres does not answer.
     pub open_operations: Option<u32>,
+    /// Alerts that fire and are not muted.
+    #[serde(default)]
+    pub alerts: u32,
+    /// Cordoned nodes that have members, by cluster.
+    #[serde(default)]
+    pub cordoned: Vec<(String, Vec<String>)>,
     /// The clusters.
     pub clusters: Vec<ClusterState>,
     /// Views of the fleet that they or others saved.

@@ -77,6 +77,14 @@ pub enum Finding {
     HeapCrowded { data_mb: u32, heap_mb: u32 },
     /// So much of the epoch's transactions is used, in percent: with the last one the leader resigns.
     EpochEnds { percent: u8 },
+    /// At the last day's growth a member's volume is full within days; both in MB.
+    VolumeFills { pod: String, free_mb: u64, per_day_mb: u64, days: u32 },
+    /// One address holds nearly as many connections to a member as it takes from one.
+    ConnectionsNearLimit { pod: String, connections: u32, limit: u32 },
+    /// The certificate that a member shows to clients ends soon, or has.
+    CertificateEnds { pod: String, at: Timestamp },
+    /// A member's clock is so many seconds ahead of Menagerie's.
+    ClockDiffers { pod: String, seconds: i32 },
     /// Members check no ACL.
     AclsSkipped { by: SkippedBy },
     /// The AdminServer on this port copies and replaces the whole database for whoever the ACL of the root lets (3.9.0 on).
@@ -196,6 +204,10 @@ impl Finding {
             | Finding::ReleaseEnded { .. }
             | Finding::HeapCrowded { .. }
             | Finding::EpochEnds { .. }
+            | Finding::VolumeFills { .. }
+            | Finding::ConnectionsNearLimit { .. }
+            | Finding::CertificateEnds { .. }
+            | Finding::ClockDiffers { .. }
             | Finding::AclsSkipped { .. }
             | Finding::CopiesOpen { .. }
             | Finding::RunElsewhere { led: true, .. }

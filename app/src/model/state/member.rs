@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{Cell, Timestamp, Zxid, storage::Storage};
+use crate::model::{Cell, Timestamp, Zxid, storage::Storage, survey::Survey};
 
 /// A server's id within its ensemble (`myid`, 1 to 255).
 pub type MyId = u8;
@@ -116,20 +116,42 @@ pub struct Mntr {
     pub ephemerals: Option<u64>,
     /// `zk_open_file_descriptor_count`.
     pub open_fds: Option<u64>,
-    /// For the history alone, so pages don't carry it.
+    /// For the history and for alerts, so pages don't carry it.
     #[serde(skip)]
     pub load: Load,
 }
 
-/// What a server's work has cost since its start (3.6+).
+/// What a server's work costs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// `readlatency` and `updatelatency` together.
+    /// `readlatency` and `updatelatency` together, since its start (3.6+).
     pub requests: Option<Spent>,
     /// `fsynctime`.
     pub fsyncs: Option<Spent>,
     /// Bytes of heap in use, where the Prometheus provider tells them.
     pub heap: Option<u64>,
+    /// `zk_pending_syncs`, leader only.
+    pub pending_syncs: Option<u64>,
+    /// `zk_max_file_descriptor_count`.
+    pub most_fds: Option<u64>,
+    /// The mean time of requests since the answer before, in tenths of a millisecond.
+    pub latency: Option<u64>,
+    /// The same of fsyncs.
+    pub fsync: Option<u64>,
+}
+
+impl Load {
+    /// With the means since an earlier answer: what a server has counted since its start says nothing of now.
+    #[must_use]
+    pub fn after(self, earlier: Self) -> Self {
+        Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), ..self }
+    }
+}
+
+/// Nothing where the server began to count anew.
+fn mean(before: Option<Spent>, after: Option<Spent>) -> Option<u64> {
+    let (count, ms) = (after?.count.checked_sub(before?.count)?, after?.ms.checked_sub(before?.ms)?);
+    Some(ms.saturating_mul(10).div_ceil(count.max(1)))
 }
 
 /// Time that was spent on something.
@@ -238,6 +260,9 @@ pub struct Member {
     /// Where its data and its log lie, and whether the next pod finds them.
     #[serde(default)]
     pub storage: Storage,
+    /// For forecasts and alerts, so pages don't carry it.
+    #[serde(skip)]
+    pub survey: Survey,
 }
 
 impl Member {

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{Cell, Health, MemberState, MyId, Strip, Timestamp, Underway, finding::Finding};
+use crate::model::{Cell, Health, MemberState, MyId, Strip, Timestamp, Underway, finding::Finding, survey::RunningSettings};
 
 /// All but its counters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,4 +54,7 @@ pub struct PastMember {
     pub exit_code: Option<i32>,
     /// The version that it had told last.
     pub version: Option<String>,
+    /// The settings that it had told last.
+    #[serde(default)]
+    pub settings: RunningSettings,
 }

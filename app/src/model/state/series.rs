@@ -130,6 +130,13 @@ impl Series {
         }
     }
 
+    /// Takes from a series of the same intervals what this one lacks.
+    pub fn fill(&mut self, other: &Self) {
+        for line in &other.lines {
+            self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(own, theirs)| *own = own.or(*theirs));
+        }
+    }
+
     fn touched(&self, from: Timestamp, ms: i64) -> Range<usize> {
         let point = |ms: i64| (ms - self.from.ms()).div_euclid(self.step_ms).clamp(0, self.points as i64) as usize;
         point(from.ms())..point(from.ms() + ms + self.step_ms - 1)

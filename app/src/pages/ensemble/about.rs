@@ -8,6 +8,7 @@ use crate::{
         EnsembleName, Timestamp,
         backup::{BackupState, Backups},
         object_deed::ObjectDeed,
+        status_link::StatusLinkForm,
     },
     routes,
     ui::{Ago, Mark, Moment, Panel, Shape, drawn},
@@ -30,6 +31,9 @@ pub fn About(shown: Shown) -> impl IntoView {
                 .backups
                 .clone()
                 .map(|backups| view! { <dt>{w.backup}</dt><dd><LastBackup name=status.name.clone() backups now=page.now/></dd> });
+            let polling = page.polling.map(|polling| view! { <dt>{w.polling}</dt><dd>{(w.polling_is)(polling)}</dd> });
+            let links = routes::status_links(&status.name, &StatusLinkForm::default()).to_string();
+            let links = page.can_share.then(|| view! { <dt>{words().status.title}</dt><dd><a href=links>{words().status.links}</a></dd> });
             let image = status.image.clone().map(|image| view! { <dt>{w.image}</dt><dd class="mono">{image}</dd> });
             view! {
                 <dl class="kv">
@@ -47,6 +51,8 @@ pub fn About(shown: Shown) -> impl IntoView {
                     <dd>{(w.layout_is)(status.layout)}</dd>
                     <dt>{w.recognised}</dt>
                     <dd>{(w.recognised_by)(&status.evidence)}{hide}</dd>
+                    {links}
+                    {polling}
                     <dt>{w.seen}</dt>
                     <dd><Ago at=status.seen_at now=page.now/></dd>
                 </dl>

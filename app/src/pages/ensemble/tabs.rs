@@ -25,6 +25,7 @@ pub fn Tabs(shown: Shown) -> impl IntoView {
     let audit = routes::audit(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string();
     let members = drawn(move || shown.with(|page| page.status.members.len().to_string()));
     let events = drawn(move || shown.with(|page| page.status.events.len().to_string()));
+    let alerts = drawn(move || shown.with(|page| (page.alerts > 0).then(|| page.alerts.to_string())));
     let count = move || drawn(move || shown.with(|page| page.status.znodes.map(thousands)));
     view! {
         <nav class="tabs" aria-label=w.sections>
@@ -34,6 +35,7 @@ pub fn Tabs(shown: Shown) -> impl IntoView {
             {drawn(move || shown.with(|page| page.can_read_znodes).then(|| view! { <a href=znodes.clone()>{words().shell.znodes} " " <span class="count">{count()}</span></a> }))}
             {drawn(move || shown.with(|page| page.can_read_znodes).then(|| view! { <a href=clients.clone()>{words().clients.title}</a> }))}
             <a href=routes::timeline(&name, &TimelineQuery::default()).to_string()>{words().timeline.title}</a>
+            <a href=routes::alerts(&name.to_string()).to_string()>{words().alerts.title} " " <span class="count">{alerts}</span></a>
             {drawn(move || shown.with(|page| page.can_read_logs).then(|| view! { <a href=logs.clone()>{words().logs.title}</a> }))}
             <a href=routes::backups(&name).to_string()>{words().backups.title}</a>
             <a href="#operations" rel="external">{w.operations}</a>

@@ -129,8 +129,8 @@ fn announce(before: (Health, Option<Underway>), row: &FleetRow, announcer: Annou
     }
     let name = format!("{}/{}", row.name.namespace, row.name.name);
     match row.health {
-        Health::NoQuorum if row.underway.is_none() => announcer.alert((words().ensemble.announce_lost)(&name)),
-        health => announcer.say((words().ensemble.announce)(&name, words().health.of(health, row.underway))),
+        Health::NoQuorum if row.underway.is_none() => announcer.alert((words().health.announce_lost)(&name)),
+        health => announcer.say((words().health.announce)(&name, words().health.of(health, row.underway))),
     }
 }
 

@@ -15,7 +15,7 @@ use crate::{
 #[component]
 pub fn MemberChoice() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_ensemble);
+    let page = server_fns::ask(move || name.get(), server_fns::get_ensemble);
     view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=|page| view! { <Members page/> }/> }
 }
 

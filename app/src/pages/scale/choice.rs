@@ -21,7 +21,7 @@ use crate::{
 #[component]
 pub fn SizeChoice(typed: String) -> impl IntoView {
     let name = use_ensemble_name();
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_ensemble);
+    let page = server_fns::ask(move || name.get(), server_fns::get_ensemble);
     let body = move |page: EnsemblePage| view! { <Sizes page typed=typed.clone()/> };
     view! { <Loaded resource=page now=|page: &EnsemblePage| Some(page.now) view=body/> }
 }

@@ -47,8 +47,11 @@ fn shape(event: &Event) -> Option<Shape> {
 const fn icon(event: &Event) -> IconName {
     match event {
         Event::Operation(_) => IconName::Ops,
+        Event::Alert { .. } => IconName::Bell,
         Event::Resolved(_) => IconName::Check,
-        Event::Size { .. } | Event::Template { .. } | Event::Settings => IconName::Edit,
+        Event::Size { .. } | Event::Template { .. } | Event::Settings | Event::Member { what: MemberEvent::Setting { .. }, .. } => {
+            IconName::Edit
+        }
         Event::Member { what: MemberEvent::Role(..), .. } => IconName::Bolt,
         Event::Member { .. } => IconName::Restart,
         _ => IconName::Info,

@@ -22,7 +22,7 @@ use crate::{
 #[component]
 pub fn VersionChoice() -> impl IntoView {
     let name = use_ensemble_name();
-    let page = Resource::new_blocking(move || name.get(), server_fns::get_upgrade);
+    let page = server_fns::ask(move || name.get(), server_fns::get_upgrade);
     let body = |page: UpgradePage| view! { <Versions page/> };
     view! { <Loaded resource=page now=|page: &UpgradePage| Some(page.now) view=body/> }
 }

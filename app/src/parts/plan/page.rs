@@ -7,6 +7,7 @@ use crate::{
     error::AppError,
     model::{EnsembleName, action::ActionKind, plan::Plan},
     routes::{self, Address},
+    server_fns,
     state::{use_ensemble_name, use_returned},
     ui::Loaded,
     words::words,
@@ -25,7 +26,7 @@ where
     let name = use_ensemble_name();
     let returned = use_returned();
     let reason = RwSignal::new(returned.read_untracked().reason.clone());
-    let plan = Resource::new_blocking(move || name.get(), make);
+    let plan = server_fns::ask(move || name.get(), make);
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
         let here = here(&plan.ensemble);

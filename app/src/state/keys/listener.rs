@@ -29,7 +29,7 @@ pub fn listen() {
         }
         let after_g = went.replace(event.key() == "g");
         let done = match (after_g, event.key().as_str()) {
-            (true, key @ ("f" | "i" | "o" | "k" | "a" | "p")) => click(&format!("[data-go='{key}']")),
+            (true, key @ ("f" | "i" | "l" | "o" | "k" | "a" | "p")) => click(&format!("[data-go='{key}']")),
             (false, "j") => step(1),
             (false, "k") => step(-1),
             (false, "/") => focus("main [type=search]"),

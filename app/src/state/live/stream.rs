@@ -14,6 +14,7 @@ use crate::{
         Timestamp,
         live::{LiveEvent, News},
     },
+    server_fns::json,
     state::clock::Clock,
 };
 
@@ -41,7 +42,7 @@ pub fn open<P: DeserializeOwned>(address: String, live: Live, clock: Clock, on: 
     let cell: Rc<RefCell<Option<Stream>>> = Rc::default();
     let shared = cell.clone();
     let hear = Closure::new(move |message: MessageEvent| {
-        let read = |text: String| serde_json::from_str::<LiveEvent<P>>(&text).ok();
+        let read = |text: String| json::read::<LiveEvent<P>>(&text).ok();
         let Some(LiveEvent { now, news }) = message.data().as_string().and_then(read) else { return };
         clock.align(now);
         if let Some(stream) = shared.borrow_mut().as_mut() {

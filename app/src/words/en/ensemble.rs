@@ -78,6 +78,15 @@ pub const ENSEMBLE: Ensemble = Ensemble {
         Layout::Operator => "by its operator, one member at a time",
         Layout::Other => "not supported for this StatefulSet",
     },
+    polling: "Polling",
+    polling_is: |polling| {
+        let (requests, size) = (count(polling.used.requests, "request", "requests"), bytes(polling.used.bytes));
+        let (connections, budget) = (count(polling.used.connections, "new connection", "new connections"), polling.budget);
+        format!(
+            "{requests}, {connections} and {size} in the last minute. Budget: {} requests at rest, {} at most.",
+            budget.at_rest, budget.ever
+        )
+    },
     seen: "Kubernetes data from",
     configuration: "Configuration",
     configuration_is,
@@ -87,8 +96,6 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     unsupported: |actions| format!("Not supported for this ensemble: {}.", named(actions)),
     not_granted: |actions| format!("You don't have permission for: {}.", named(actions)),
     see_plan: "See the plan",
-    announce_lost: |name| format!("{name} lost its quorum."),
-    announce: |name, verdict| format!("{name}: {verdict}."),
     column: Columns {
         role: "Role",
         pod: "Pod",

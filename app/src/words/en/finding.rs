@@ -83,6 +83,10 @@ fn kind(word: &str) -> &'static str {
         "release_unsupported" => "Unsupported release",
         "heap_fills" => "Heap too small for the data",
         "epoch_ends" => "Transaction IDs run out",
+        "volume_fills" => "Volume fills up",
+        "connections_near_limit" => "Connections near the limit",
+        "certificate_ends" => "Certificate expires",
+        "clock_differs" => "Clock differs",
         "acls_not_enforced" => "ACLs not enforced",
         "snapshots_open" => "Snapshot and restore open to all",
         "unprotected" => "Not protected against lost volumes",
@@ -131,7 +135,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         }
         Finding::ListsDiffer { counts } => {
             let said = |(count, members): &(u16, Vec<MyId>)| {
-                format!("{} {} {count}", ones(members).to_lowercase(), if members.len() == 1 { "counts" } else { "count" })
+                format!("{} {} {count}", ones(members).to_ascii_lowercase(), if members.len() == 1 { "counts" } else { "count" })
             };
             format!("Members disagree on the number of voters: {}.", list(&counts.iter().map(said).collect::<Vec<_>>()))
         }
@@ -163,9 +167,14 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::MixedVersions { versions } => format!("Members run different versions: {}.", versions.join(", ")),
         Finding::ReleaseFlawed { version } => release::flaw(version),
         Finding::ReleaseEnded { version } => release::ended(version),
-        Finding::HeapCrowded { .. } | Finding::EpochEnds { .. } | Finding::AclsSkipped { .. } | Finding::CopiesOpen { .. } => {
-            risk::fact(finding)
-        }
+        Finding::HeapCrowded { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::fact(finding),
         Finding::Unprotected => {
             "Not protected against lost volumes yet: if most volumes were lost at once, a new, empty ensemble could take this one's place."
                 .into()
@@ -279,9 +288,14 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",
         Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",
         Finding::MixedVersions { .. } => "finish the upgrade.",
-        Finding::HeapCrowded { .. } | Finding::EpochEnds { .. } | Finding::AclsSkipped { .. } | Finding::CopiesOpen { .. } => {
-            risk::advice(finding)
-        }
+        Finding::HeapCrowded { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::advice(finding),
         Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } => "upgrade to that release.",
         Finding::Unprotected => {
             "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart."

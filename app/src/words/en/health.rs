@@ -37,6 +37,8 @@ pub const HEALTH: HealthWords = HealthWords {
         MemberState::Stopped => "Stopped",
     },
     lags: "Lags",
+    announce_lost: |name| format!("{name} lost its quorum."),
+    announce: |name, verdict| format!("{name}: {verdict}."),
     driver: |kind| match kind {
         DriverKind::OpenSaola => "OpenSaola Middleware",
         DriverKind::Pravega => "pravega ZookeeperCluster",

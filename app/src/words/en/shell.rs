@@ -1,4 +1,6 @@
-use super::{super::shell::Shell, no_access::no_access, permissions, time::TIME};
+use super::{
+    super::shell::Shell, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions, time::TIME,
+};
 use crate::{
     model::{Permission, access::Role},
     routes::PageKind,
@@ -15,6 +17,10 @@ pub const SHELL: Shell = Shell {
     menu: "Menu",
     crumbs: "Breadcrumb",
     fleet: "Fleet",
+    findings: FINDINGS.title,
+    alerts: ALERTS.title,
+    objects: OBJECTS.open,
+    password: ACCESS.you_page.password,
     operations: "Operations",
     packages: "Packages",
     audit: "Audit",
@@ -80,6 +86,7 @@ pub const SHELL: Shell = Shell {
         (&["Ctrl", "K"], "search everything"),
         (&["g", "f"], "go to the fleet"),
         (&["g", "i"], "go to findings"),
+        (&["g", "l"], "go to alerts"),
         (&["g", "o"], "go to operations"),
         (&["g", "k"], "go to OpenSaola packages"),
         (&["g", "a"], "go to the audit"),
@@ -109,6 +116,9 @@ pub const SHELL: Shell = Shell {
     not_known: "unknown",
     not_found: "Page not found",
     not_found_why: "Check the address; the item may have been deleted.",
+    not_loaded: "This page couldn't be loaded.",
+    not_loaded_so: "Menagerie does not respond, or it was upgraded after you opened this page.",
+    again: "Try again",
     to_fleet: "To the fleet",
 };
 

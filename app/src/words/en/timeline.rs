@@ -28,6 +28,7 @@ pub const TIMELINE: TimelineWords = TimelineWords {
     yesterday: "a day earlier",
     peaks: |step| format!("Each point is the peak of {step}. Times in UTC."),
     needs_mntr: "Latency needs mntr or the AdminServer, and ZooKeeper 3.6 or newer.",
+    lacks_prometheus: "Prometheus did not respond, so its older data is missing.",
     no_numbers: "No measurements in this range",
     no_numbers_why: "Menagerie records while it runs. New measurements appear within two minutes.",
     off: "Recording is turned off.",
@@ -55,6 +56,7 @@ fn event(w: &Words, event: &Event, at: Timestamp) -> String {
         Event::Resolved(kind) => format!("Resolved: {}", (w.finding.fleet.kind)(kind)),
         Event::Kubernetes(event) => format!("{}, {}: {}", event.object, event.reason, event.message),
         Event::Operation(row) => format!("{}, requested by {}", (w.operation.deed)(row), row.asked_by),
+        Event::Alert { rule, what } => (w.alerts.event)(*rule, what),
         Event::Spike { myid, metric, from, to } => {
             let (name, from, to) = (w.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
             format!("{name} of member {myid} rose from {from} to {to}")
@@ -75,5 +77,6 @@ fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
         MemberEvent::Restarted(None) => format!("{pod} restarted"),
         MemberEvent::Role(from, to) => format!("{pod}: {} → {}", (w.health.member)(*from), (w.health.member)(*to)),
         MemberEvent::Version(from, to) => format!("{pod}: version {from} → {to}"),
+        MemberEvent::Setting { key, from, to } => format!("{pod}: {key} {from} → {to}"),
     }
 }

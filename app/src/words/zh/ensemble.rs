@@ -75,6 +75,15 @@ pub const ENSEMBLE: Ensemble = Ensemble {
         Layout::Operator => "由其 Operator 执行，一次一个成员",
         Layout::Other => "此 StatefulSet 不支持",
     },
+    polling: "轮询开销",
+    polling_is: |polling| {
+        let (requests, size) = (polling.used.requests, bytes(polling.used.bytes));
+        let (connections, budget) = (polling.used.connections, polling.budget);
+        format!(
+            "最近一分钟 {requests} 个请求、{connections} 个新连接、{size}。预算：空闲时 {} 个请求，上限 {} 个。",
+            budget.at_rest, budget.ever
+        )
+    },
     seen: "Kubernetes 更新于",
     configuration: "配置状态",
     configuration_is,
@@ -84,8 +93,6 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     unsupported: |actions| format!("此集群不支持：{}。", named(actions)),
     not_granted: |actions| format!("你没有权限执行：{}。", named(actions)),
     see_plan: "查看计划",
-    announce_lost: |name| format!("{name} 失去法定人数；写入停止。"),
-    announce: |name, verdict| format!("{name}：{verdict}。"),
     column: Columns {
         role: "角色",
         pod: "Pod 名",

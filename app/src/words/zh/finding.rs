@@ -83,6 +83,10 @@ fn kind(word: &str) -> &'static str {
         "release_unsupported" => "版本已停止维护",
         "heap_fills" => "堆内存相对数据过小",
         "epoch_ends" => "事务 ID 即将用尽",
+        "volume_fills" => "存储卷即将写满",
+        "connections_near_limit" => "连接数接近上限",
+        "certificate_ends" => "证书即将过期",
+        "clock_differs" => "时钟不一致",
         "acls_not_enforced" => "ACL 未生效",
         "snapshots_open" => "快照与恢复接口对所有人开放",
         "unprotected" => "未防范卷丢失",
@@ -154,9 +158,14 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::MixedVersions { versions } => format!("成员运行着不同的版本：{}。", versions.join("、")),
         Finding::ReleaseFlawed { version } => release::flaw(version),
         Finding::ReleaseEnded { version } => release::ended(version),
-        Finding::HeapCrowded { .. } | Finding::EpochEnds { .. } | Finding::AclsSkipped { .. } | Finding::CopiesOpen { .. } => {
-            risk::fact(finding)
-        }
+        Finding::HeapCrowded { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::fact(finding),
         Finding::Unprotected => "尚未防范卷丢失：若大多数卷同时丢失，一个新的空集群可能取而代之。".into(),
         Finding::RolloutRunning { updated, replicas } => {
             format!("Kubernetes 正在滚动发布新版本：{replicas} 个 Pod 中已更新 {updated} 个。")
@@ -245,9 +254,14 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "不要做任何更改；请 ZooKeeper 专家处理。",
         Finding::SingleMember | Finding::EvenVoters { .. } => "调整为奇数个投票成员，至少 3 个。",
         Finding::MixedVersions { .. } => "完成升级。",
-        Finding::HeapCrowded { .. } | Finding::EpochEnds { .. } | Finding::AclsSkipped { .. } | Finding::CopiesOpen { .. } => {
-            risk::advice(finding)
-        }
+        Finding::HeapCrowded { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::advice(finding),
         Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } => "升级到该版本。",
         Finding::Unprotected => "检查 Menagerie 是否有权修改该命名空间中的 ConfigMap 和 StatefulSet；之后它会自行加上保护，无需重启。",
         Finding::RolloutRunning { .. } => "等待发布结束。",

@@ -37,6 +37,8 @@ pub const HEALTH: HealthWords = HealthWords {
         MemberState::Stopped => "已停止",
     },
     lags: "落后",
+    announce_lost: |name| format!("{name} 失去法定人数；写入停止。"),
+    announce: |name, verdict| format!("{name}：{verdict}。"),
     driver: |kind| match kind {
         DriverKind::OpenSaola => "OpenSaola 的 Middleware",
         DriverKind::Pravega => "pravega 的 ZookeeperCluster",

@@ -1,4 +1,6 @@
-use super::{super::shell::Shell, no_access::no_access, permissions, time::TIME};
+use super::{
+    super::shell::Shell, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions, time::TIME,
+};
 use crate::{
     model::{Permission, access::Role},
     routes::PageKind,
@@ -15,6 +17,10 @@ pub const SHELL: Shell = Shell {
     menu: "菜单",
     crumbs: "当前位置",
     fleet: "集群总览",
+    findings: FINDINGS.title,
+    alerts: ALERTS.title,
+    objects: OBJECTS.open,
+    password: ACCESS.you_page.password,
     operations: "操作",
     packages: "软件包",
     audit: "审计",
@@ -80,6 +86,7 @@ pub const SHELL: Shell = Shell {
         (&["Ctrl", "K"], "搜索全部内容"),
         (&["g", "f"], "前往集群总览"),
         (&["g", "i"], "前往问题"),
+        (&["g", "l"], "前往告警"),
         (&["g", "o"], "前往操作"),
         (&["g", "k"], "前往 OpenSaola 的软件包"),
         (&["g", "a"], "前往审计"),
@@ -107,6 +114,9 @@ pub const SHELL: Shell = Shell {
     not_known: "未知",
     not_found: "没有这个页面",
     not_found_why: "地址可能输入有误，或所指的内容已消失。",
+    not_loaded: "无法加载此页面。",
+    not_loaded_so: "Menagerie 没有应答，或者在你打开页面之后已经升级。",
+    again: "重试",
     to_fleet: "前往集群总览",
 };
 

@@ -28,6 +28,7 @@ pub const TIMELINE: TimelineWords = TimelineWords {
     yesterday: "前一天",
     peaks: |step| format!("每个点为 {step}内的峰值，时间为 UTC。"),
     needs_mntr: "延迟数据需要 mntr 或 AdminServer，且 ZooKeeper 版本不低于 3.6。",
+    lacks_prometheus: "Prometheus 没有响应，因此缺少其中更早的数据。",
     no_numbers: "此时间范围内没有数据",
     no_numbers_why: "Menagerie 仅在运行期间记录，新数据会在两分钟内出现。",
     off: "记录已关闭。",
@@ -55,6 +56,7 @@ fn event(w: &Words, event: &Event, at: Timestamp) -> String {
         Event::Resolved(kind) => format!("已解决：{}", (w.finding.fleet.kind)(kind)),
         Event::Kubernetes(event) => format!("{}，{}：{}", event.object, event.reason, event.message),
         Event::Operation(row) => format!("{}，由 {} 发起", (w.operation.deed)(row), row.asked_by),
+        Event::Alert { rule, what } => (w.alerts.event)(*rule, what),
         Event::Spike { myid, metric, from, to } => {
             let (name, from, to) = (w.timeline.metric(*metric), quantity(*metric, *from), quantity(*metric, *to));
             format!("成员 {myid} 的{name}从 {from} 升至 {to}")
@@ -75,5 +77,6 @@ fn of_member(w: &Words, pod: &str, what: &MemberEvent) -> String {
         MemberEvent::Restarted(None) => format!("{pod} 已重启"),
         MemberEvent::Role(from, to) => format!("{pod}：{} → {}", (w.health.member)(*from), (w.health.member)(*to)),
         MemberEvent::Version(from, to) => format!("{pod}：版本 {from} → {to}"),
+        MemberEvent::Setting { key, from, to } => format!("{pod}：配置 {key} {from} → {to}"),
     }
 }

@@ -19,7 +19,11 @@ type Outcome<T = ()> = Result<T, Failure>;
 #[derive(Debug, Parser)]
 enum Command {
     /// Answers as every member of the fleet.
-    Farm,
+    Farm {
+        /// As members whose AdminServer is switched off.
+        #[arg(long)]
+        without_admin_servers: bool,
+    },
     /// Makes the fleet's objects and waits until every pod runs.
     Fleet {
         /// The node's kubeconfig.
@@ -32,7 +36,7 @@ enum Command {
         zookeeper: String,
     },
     /// Starts a panel, measures it and prints the table.
-    Measure(measure::Arguments),
+    Measure(Box<measure::Arguments>),
 }
 
 #[tokio::main]
@@ -40,9 +44,9 @@ async fn main() -> Outcome {
     // A second installation is refused, which is as good.
     drop(rustls::crypto::ring::default_provider().install_default());
     match Command::parse() {
-        Command::Farm => farm::serve().await,
+        Command::Farm { without_admin_servers } => farm::serve(!without_admin_servers).await,
         Command::Fleet { kubeconfig } => objects::make(&kubeconfig).await,
         Command::Znodes { zookeeper } => znodes::fill(&zookeeper).await,
-        Command::Measure(arguments) => measure::run(arguments).await,
+        Command::Measure(arguments) => measure::run(*arguments).await,
     }
 }

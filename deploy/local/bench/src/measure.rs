@@ -2,8 +2,10 @@
 
 mod baseline;
 mod changes;
+mod history;
 mod lists;
 mod load;
+mod logs;
 mod panel;
 mod process;
 mod report;
@@ -32,6 +34,9 @@ pub struct Arguments {
     /// Where it listens.
     #[arg(long)]
     url: String,
+    /// Its database.
+    #[arg(long, env = "BENCH_DATABASE")]
+    database: String,
     /// A file with the first administrator's password.
     #[arg(long)]
     password_file: PathBuf,
@@ -61,6 +66,8 @@ enum Figures {
     Changes,
     Znodes,
     Trees,
+    Logs,
+    History,
 }
 
 /// Measures one after the other and prints the table.
@@ -97,6 +104,9 @@ pub async fn run(arguments: Arguments) -> Outcome {
     if wanted(Figures::Trees) {
         trees::measure(&panel, &arguments, &visitor, &mut report).await?;
     }
+    if wanted(Figures::Logs) {
+        logs::measure(&arguments, &visitor, &mut report).await?;
+    }
     if wanted(Figures::Rest) {
         drop(panel);
         panel = Panel::start(&arguments, panel::USUAL)?;
@@ -104,6 +114,9 @@ pub async fn run(arguments: Arguments) -> Outcome {
         rest::measure(&panel, "2 s (default)", &mut report).await?;
     }
     drop(panel);
+    if wanted(Figures::History) {
+        history::measure(&arguments, &visitor, &mut report).await?;
+    }
     println!("\n{report}");
     Ok(())
 }

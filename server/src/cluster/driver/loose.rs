@@ -93,6 +93,7 @@ pub fn observe(cluster: &str, loose: &Loose, shown_as: &str, seen_at: Timestamp)
         uid: first.maker().filter(|maker| maker.name == loose.name).map_or_else(|| loose.name.clone(), |maker| maker.uid.clone()),
         resource_version: String::new(),
         created_at: super::created_at(&first.metadata),
+        labels: first.metadata.labels.clone().unwrap_or_default(),
         driver: DriverKind::Foreign,
         layout: Layout::Other,
         chain: vec![maker(loose, first)],

@@ -3,6 +3,7 @@
 
 mod access;
 mod action;
+mod alert;
 mod audit;
 mod backup;
 mod client;
@@ -22,6 +23,7 @@ mod person;
 mod plan;
 mod pod_template;
 mod problem;
+mod receiver;
 mod setting;
 mod stream;
 mod timeline;
@@ -34,6 +36,7 @@ mod znode_usage;
 
 pub(super) use access::{Binding, Me, NewToken, Secret, Token};
 pub(super) use action::{Confirm, Delete, NewEnsemble, ReplaceMember, Restart, ScaleTo, UpgradeTo};
+pub(super) use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub(super) use audit::{AuditChain, AuditEvent};
 pub(super) use backup::{Backup, NewRestore, Restore};
 pub(super) use client::Client;
@@ -44,7 +47,7 @@ pub(super) use finding::FindingKind;
 pub(super) use group_rule::{Created, GroupRule, NewGroupRule};
 pub(super) use log::Logs;
 pub(super) use manifest::Manifest;
-pub(super) use member::Member;
+pub(super) use member::{Member, word};
 pub(super) use object::{ObjectChange, OtherObject};
 pub(super) use operation::{Operation, OperationRow};
 pub(super) use package::{
@@ -55,6 +58,7 @@ pub(super) use person::{Account, NewAccount, NewBinding, NewPassword, Session};
 pub(super) use plan::Plan;
 pub(super) use pod_template::PodTemplate;
 pub use problem::Problem;
+pub(super) use receiver::{Delivery, Receiver};
 pub(super) use setting::Settings;
 pub(super) use stream::StreamEvent;
 pub(super) use timeline::{Series, Timeline};

@@ -8,6 +8,7 @@ use app::{
     model::{
         EnsembleName, EnsemblePage, OperationId, Shared, Viewer,
         access::{CompanyPage, CompanyQuery, CredentialsPage, Fresh, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
+        alerts::{AlertsPage, ReceiversPage, RulesPage},
         audit::{AuditPage, AuditQuery},
         client::Clients,
         create::CreateForm,
@@ -29,6 +30,8 @@ use app::{
         pod_template::PodForm,
         search::Found,
         setting::ConfigureForm,
+        status_link::StatusLinksPage,
+        what_if::{WhatIfPage, WhatIfQuery},
         znode::ZnodeQuery,
         znode_change::{ZnodeDeed, ZnodeForm},
     },
@@ -150,6 +153,27 @@ impl Backend for Signed {
     async fn list_findings(&self) -> Result<FindingsPage, AppError> {
         Ok(self.services.list_findings(&self.cx))
     }
+    async fn list_alerts(&self, scope: String) -> Result<AlertsPage, AppError> {
+        Ok(self.services.open_alerts(&self.cx, &scope).await)
+    }
+
+    async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError> {
+        Ok(self.services.alert_rules(&self.cx, &scope))
+    }
+
+    async fn list_receivers(&self) -> Result<ReceiversPage, AppError> {
+        self.told(self.services.open_receivers(&self.cx).await)
+    }
+
+    async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {
+        Ok(self.services.what_if(&self.cx, &query))
+    }
+
+    async fn list_status_links(&self, name: EnsembleName) -> Result<StatusLinksPage, AppError> {
+        let links = self.with_secret(|| self.services.list_status_links(&self.cx, &name)).await?;
+        Ok(StatusLinksPage { ensemble: name, links, fresh: self.fresh.clone() })
+    }
+
     async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
         Ok(self.services.list_objects(&self.cx))
     }

@@ -4,6 +4,7 @@ use app::model::{
     MyId,
     finding::Finding,
     past::{PastMember, PastState},
+    survey::REPORTED_SETTINGS,
     timeline::{Event, MemberEvent},
 };
 
@@ -57,7 +58,10 @@ fn of_member(old: &PastMember, new: &PastMember) -> impl Iterator<Item = MemberE
         (old.votes != new.votes).then_some(MemberEvent::Votes(new.votes)),
         (old.state != new.state).then_some(MemberEvent::Role(old.state, new.state)),
     ];
-    events.into_iter().flatten()
+    let values = REPORTED_SETTINGS.into_iter().zip(old.settings.into_iter().zip(new.settings));
+    let setting =
+        |(key, (from, to))| changed(&from, &to).map(|(from, to)| MemberEvent::Setting { key: String::from(key), from: *from, to: *to });
+    events.into_iter().chain(values.map(setting)).flatten()
 }
 
 fn of_findings(before: &[Finding], after: &[Finding]) -> Vec<Event> {

@@ -63,7 +63,7 @@ impl Recorder {
 
 fn past(member: &Member, before: Option<&PastState>) -> PastMember {
     let facts = member.facts.as_ref();
-    let told_before = || before?.members.iter().find(|old| old.myid == member.myid)?.version.clone();
+    let before = before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
     PastMember {
         myid: member.myid,
         pod: member.pod.clone(),
@@ -74,6 +74,7 @@ fn past(member: &Member, before: Option<&PastState>) -> PastMember {
         node: facts.and_then(|facts| facts.node.clone()),
         restarts: facts.map_or(0, |facts| facts.restarts),
         exit_code: facts.and_then(|facts| facts.exit_code),
-        version: member.srvr.as_ref().map(|seen| seen.value.version.clone()).or_else(told_before),
+        version: member.srvr.as_ref().map(|seen| seen.value.version.clone()).or_else(|| before?.version.clone()),
+        settings: std::array::from_fn(|index| member.survey.settings[index].or_else(|| before?.settings[index])),
     }
 }

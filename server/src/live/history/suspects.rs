@@ -33,7 +33,7 @@ pub fn suspects(entries: Vec<Entry>, numbers: &Series, at: Timestamp) -> Vec<Ent
 fn weight(event: &Event) -> i64 {
     match event {
         Event::Operation(_) => 1_000,
-        Event::Size { .. } | Event::Template { .. } | Event::Settings => 900,
+        Event::Size { .. } | Event::Template { .. } | Event::Settings | Event::Member { what: MemberEvent::Setting { .. }, .. } => 900,
         Event::Found(finding) if finding.is_cause() => 800,
         Event::Member { what: MemberEvent::PodDeleted | MemberEvent::Restarted(_) | MemberEvent::Version(..), .. } => 700,
         Event::Member { what: MemberEvent::Role(from, MemberState::Down), .. } if from.serves() => 600,

@@ -7,7 +7,10 @@ use app::model::{
 };
 
 use super::*;
-use crate::live::ensembles::{Example, ensemble};
+use crate::{
+    live::ensembles::{Example, ensemble},
+    observed::ProbeMemory,
+};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 
@@ -36,11 +39,27 @@ fn a_state_is_kept_when_more_than_a_counter_differs_and_in_order_whatever_the_cl
 }
 
 #[test]
+fn a_setting_has_changed_only_where_both_values_are_known() {
+    let mut recorder = Recorder::after(None);
+    let mut look = |tick_time| {
+        let mut status = three().status();
+        status.members[0].survey.settings[0] = tick_time;
+        recorder.new_state(&status, &three().observed(), NOON)
+    };
+    let (unknown, told) = (look(None).unwrap(), look(Some(2_000)).unwrap());
+    assert_eq!((between(Some(&unknown), &told), look(None)), (vec![], None));
+    let what = MemberEvent::Setting { key: "tickTime".into(), from: 2_000, to: 3_000 };
+    assert_eq!(between(Some(&told), &look(Some(3_000)).unwrap()), [Event::Member { pod: "orders-0".into(), what }]);
+}
+
+#[test]
 fn latency_is_that_of_the_interval_and_what_is_unknown_is_a_gap() {
     let (mut sampler, mut status) = (Sampler::default(), three().down(3).status());
+    let mut memory = ProbeMemory::default();
     for (point, (count, ms)) in [(1_000, 90_000), (1_100, 90_050), (1_100, 90_050), (5, 5), (6, 45)].into_iter().enumerate() {
         let (at, load) = (NOON.plus_ms(point as i64 * 10_000), Load { requests: Some(Spent { count, ms }), ..Load::default() });
-        status.members[0].mntr = Some(Seen { value: Mntr { load, ..Mntr::default() }, at, from: Source::Mntr });
+        memory.told(Seen { value: Mntr { load, ..Mntr::default() }, at, from: Source::Mntr });
+        status.members[0].mntr.clone_from(&memory.mntr);
         assert_eq!(sampler.sample(&status, at, NOON), None);
     }
     sampler.sample(&status, NOON.plus_ms(50_000), NOON.plus_ms(45_000));

@@ -9,6 +9,7 @@ use app::model::{
     member::{Mntr, PeerType, PodFacts, Seen, Source, Srvr, Volume},
     operation::{OperationRow, OperationState},
     stopped::Stopped,
+    survey::Survey,
 };
 
 use super::project;
@@ -26,6 +27,7 @@ pub fn ensemble(name: &str) -> Example {
             uid: "sts".into(),
             resource_version: "7".into(),
             created_at: None,
+            labels: Default::default(),
             driver: DriverKind::StatefulSet,
             layout: Layout::Menagerie,
             chain: vec![],
@@ -208,6 +210,11 @@ impl Example {
     }
 
     /// Whose objects say this of how its servers are started.
+    pub fn surveyed(mut self, myid: MyId, survey: Survey) -> Self {
+        self.probes.entry(self.pod(myid)).or_default().survey = survey;
+        self
+    }
+
     pub fn started(mut self, startup: Startup) -> Self {
         self.observed.startup = startup;
         self

@@ -5,6 +5,7 @@ use app::model::{
     finding::DownCause,
     member::{PeerType, PodFacts},
     storage::Storage,
+    survey::Survey,
 };
 
 use crate::observed::{Answer, Mode, ObservedMember, ProbeMemory};
@@ -17,10 +18,12 @@ const STARTING_MS: i64 = 60_000;
 const BETWEEN_TRIES_MS: i64 = 30_000;
 
 /// The member without votes, "since", lag and cell, which need the others.
-pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, now: Timestamp) -> Member {
+pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, heap_mb: Option<u32>, now: Timestamp) -> Member {
     // Without a pod the last answers are still shown with their age; those of another pod of the same name are not this one's.
     let uid = observed.facts.as_ref().map(|facts| facts.uid.as_str());
     let memory = memory.filter(|memory| uid.is_none() || memory.pod_uid.as_deref() == uid);
+    let conf = memory.and_then(|memory| memory.conf.as_ref());
+    let settings = conf.map(|conf| conf.settings).unwrap_or_default();
     Member {
         myid: observed.myid,
         pod: observed.pod.clone(),
@@ -33,7 +36,8 @@ pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, now: Timest
         mntr: memory.and_then(|memory| memory.mntr.clone()),
         facts: observed.facts.clone(),
         volume: observed.volume.clone(),
-        storage: observed.mounts.storage(memory.and_then(|memory| memory.directories.as_ref())),
+        storage: observed.mounts.storage(conf.map(|conf| &conf.directories)),
+        survey: Survey { heap_mb, settings, ..memory.map(|memory| memory.survey).unwrap_or_default() },
     }
 }
 
@@ -52,6 +56,7 @@ pub fn absent(myid: MyId, ensemble: &str) -> Member {
         facts: None,
         volume: None,
         storage: Storage::default(),
+        survey: Survey::default(),
     }
 }
 

@@ -44,15 +44,22 @@ pub(crate) fn binding(role: &str, scope: &str) -> Result<Binding> {
     Ok(Binding { role, scope: self::scope(scope)? })
 }
 
-pub(super) fn scope(typed: &str) -> Result<Scope> {
+pub(crate) fn scope(typed: &str) -> Result<Scope> {
     let not_a_scope = |_| invalid(Field::Scope, FieldFault::NotAScope { value: cut(typed) });
     if typed.trim().is_empty() { Err(invalid(Field::Scope, FieldFault::Missing)) } else { typed.parse().map_err(not_a_scope) }
 }
 
 pub(crate) fn days(typed: &str) -> Result<u16> {
-    let (least, most) = DAYS;
-    let days: u16 = typed.trim().parse().map_err(|_| invalid(Field::Days, FieldFault::NotANumber { value: cut(typed) }))?;
-    if (least..=most).contains(&days) { Ok(days) } else { Err(invalid(Field::Days, FieldFault::OutOfBounds { least, most })) }
+    number(Field::Days, DAYS, typed)
+}
+
+/// A whole number within its bounds.
+pub(crate) fn number(field: Field, (least, most): (u16, u16), typed: &str) -> Result<u16> {
+    let number: u64 = typed.trim().parse().map_err(|_| invalid(field, FieldFault::NotANumber { value: cut(typed) }))?;
+    u16::try_from(number)
+        .ok()
+        .filter(|number| (least..=most).contains(number))
+        .ok_or_else(|| invalid(field, FieldFault::OutOfBounds { least, most }))
 }
 
 pub(crate) fn password(typed: &str) -> Result<()> {
@@ -69,7 +76,7 @@ pub(super) fn id(text: &str, missing: app::error::AppError) -> Result<Uuid> {
     Uuid::parse_str(text).map_err(|_| Error::new(missing, "could not read an id"))
 }
 
-pub(super) fn not_offered(field: Field, typed: &str) -> Error {
+pub(crate) fn not_offered(field: Field, typed: &str) -> Error {
     invalid(field, FieldFault::NotOffered { value: cut(typed) })
 }
 

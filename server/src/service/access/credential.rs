@@ -70,7 +70,12 @@ impl Services {
     /// The page of credentials.
     pub fn get_credentials(&self, cx: &OpContext) -> Result<CredentialsPage> {
         let keeps_passwords = self.credentials.seal.is_some();
-        Ok(CredentialsPage { rows: self.list_credentials(cx)?, scopes: self.scopes(cx), keeps_passwords, now: self.clock.now() })
+        Ok(CredentialsPage {
+            rows: self.list_credentials(cx)?,
+            scopes: self.scopes_for(cx, Verb::View),
+            keeps_passwords,
+            now: self.clock.now(),
+        })
     }
 
     /// Those within the part that one is an administrator of.

@@ -34,7 +34,7 @@ impl Services {
             rules: self.list_group_rules(cx).await?,
             people,
             matched,
-            scopes: self.scopes(cx),
+            scopes: self.scopes_for(cx, Verb::View),
             can_manage,
             now: self.clock.now(),
         })

@@ -41,7 +41,7 @@ impl Services {
             matched,
             page,
             fresh: None,
-            scopes: self.scopes(cx),
+            scopes: self.scopes_for(cx, Verb::View),
             can_manage,
             now,
         })

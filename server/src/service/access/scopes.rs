@@ -14,8 +14,8 @@ use crate::{context::OpContext, error::Result};
 const OFFERED: usize = 500;
 
 impl Services {
-    /// Parts on which a role can be bound, as far as whoever asks may see all of them: the widest first.
-    pub(super) fn scopes(&self, cx: &OpContext) -> Vec<String> {
+    /// Parts on all of which whoever asks has a verb: the widest first.
+    pub(in crate::service) fn scopes_for(&self, cx: &OpContext, verb: Verb) -> Vec<String> {
         let rights = cx.rights();
         let clusters = self.config.clusters.iter().map(|cluster| Scope::Cluster(cluster.name.clone()));
         let within = self
@@ -24,7 +24,7 @@ impl Services {
             .into_iter()
             .flat_map(|name| [Scope::Namespace(name.cluster.clone(), name.namespace.clone()), Scope::Ensemble(name)]);
         let all = std::iter::once(Scope::Everything).chain(clusters).chain(within);
-        let seen = all.filter(|scope| rights.may_within(Verb::View, scope));
+        let seen = all.filter(|scope| rights.may_within(verb, scope));
         let sorted: BTreeSet<_> = seen.map(|scope| (scope.parts().into_iter().flatten().count(), scope.to_string())).collect();
         sorted.into_iter().map(|(_, text)| text).take(OFFERED).collect()
     }

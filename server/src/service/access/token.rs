@@ -30,7 +30,15 @@ impl Services {
         rows.retain(|row| is_admin || is_open_to(cx, &row.id.0));
         let services = if is_admin { self.store.service_accounts().await? } else { Vec::new() };
         let can_admin = rights.may_somewhere(Verb::Admin);
-        Ok(TokensPage { rows, services, can_admin, own: rights.bindings().to_vec(), scopes: self.scopes(cx), fresh: None, now })
+        Ok(TokensPage {
+            rows,
+            services,
+            can_admin,
+            own: rights.bindings().to_vec(),
+            scopes: self.scopes_for(cx, Verb::View),
+            fresh: None,
+            now,
+        })
     }
 
     /// Makes a token. Its secret is answered here and never again. A token makes no tokens: a lost one must not outlive its end.

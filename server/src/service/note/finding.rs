@@ -6,6 +6,7 @@ use app::{
         EnsembleName, Verb,
         audit::AuditAction,
         findings::{AcceptForm, Acceptance, FindingsPage},
+        timestamp::DAY,
     },
 };
 use serde_json::json;
@@ -17,8 +18,6 @@ use crate::{
     service::{Services, access::check::days, operation::checked},
     store::AuditIntent,
 };
-
-const DAY_MS: i64 = 86_400_000;
 
 impl Services {
     /// What is wrong in the part of the fleet that may be seen.
@@ -50,7 +49,7 @@ impl Services {
         }
         let (reason, days) = (checked(&form.reason)?, days(&form.days)?);
         let now = self.clock.now();
-        let until = now.plus_ms(i64::from(days) * DAY_MS);
+        let until = now.plus_ms(i64::from(days) * DAY);
         let accepted =
             Acceptance { ensemble: name.clone(), kind: form.kind.clone(), reason: reason.to_owned(), by: cx.actor.clone(), until };
         let after = json!({ "finding": form.kind, "until": until.rfc3339() });

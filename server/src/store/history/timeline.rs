@@ -4,6 +4,8 @@ use std::{collections::HashMap, ops::Range};
 
 use app::model::{
     EnsembleName, Timestamp,
+    access::Scope,
+    alert::{AlertEvent, Rule},
     finding::Finding,
     past::PastState,
     status::KubeEvent,
@@ -35,6 +37,12 @@ impl TimelineRow {
     pub fn event(name: &EnsembleName, event: KubeEvent) -> Self {
         let (key, at) = (json!(event.occurrence()).to_string(), event.at.whole_second().max(Timestamp::from_ms(0)));
         Self { ensemble: name.to_string(), kind: "event", key, at, body: json!(Event::Kubernetes(event)).to_string() }
+    }
+
+    /// It stands on the timeline of every ensemble within the scope.
+    pub fn alert(on: &Scope, at: Timestamp, rule: Option<Rule>, what: AlertEvent) -> Self {
+        let body = json!(Event::Alert { rule, what }).to_string();
+        Self { ensemble: on.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.whole_second(), body }
     }
 }
 
@@ -93,9 +101,12 @@ impl Store {
         within: &Range<Timestamp>,
         limit: u32,
     ) -> Result<Vec<(Timestamp, String)>> {
+        let around = ["*".into(), name.cluster.clone(), format!("{}/{}", name.cluster, name.namespace), name.to_string()];
         let rows = sqlx::query!(
-            "select at, body from timeline where ensemble = $1 and kind = $2 and at >= $3 and at < $4 order by at desc fetch first $5 rows with ties",
-            storable(&name.to_string(), 900),
+            r#"select at as "at!", body as "body!" from unnest($1::text[]) as scope, lateral (
+                 select at, body from timeline where ensemble = scope and kind = $2 and at >= $3 and at < $4 order by at desc fetch first $5 rows with ties
+               ) as newest order by at desc fetch first $5 rows with ties"#,
+            &around.map(|scope| storable(&scope, 900)),
             kind,
             within.start.to_datetime(),
             within.end.to_datetime(),

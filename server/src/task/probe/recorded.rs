@@ -26,7 +26,7 @@ fn three((srvr, mntr): (&str, &str), from: Source, startup: Startup) -> Example 
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
     let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
     modes.into_iter().fold(ensemble("orders").voters(3).started(startup), |example, (myid, mode)| {
-        example.answers(myid, Answer::Serving { mode, srvr: srvr.clone() }).mntr(myid, mntr.clone(), from)
+        example.answers(myid, Answer::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), from)
     })
 }
 

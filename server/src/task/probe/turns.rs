@@ -19,6 +19,7 @@ use turn::{Turn, askable};
 pub struct Turns {
     ensembles: HashMap<EnsembleName, Followed>,
     mntr_every: Duration,
+    request_gap: Duration,
 }
 
 /// An ensemble as it was last followed, and its members' turns by pod.
@@ -30,7 +31,7 @@ struct Followed {
 impl Turns {
     /// No turns yet.
     pub fn new(config: &ProbeConfig) -> Self {
-        Self { ensembles: HashMap::new(), mntr_every: Duration::from_millis(config.mntr_interval_ms) }
+        Self { ensembles: HashMap::new(), mntr_every: Duration::from_millis(config.mntr_interval_ms), request_gap: config.request_gap() }
     }
 
     /// Takes in the objects as they are now: new pods and changed ones are asked at once, those that are gone are forgotten. Objects that
@@ -62,8 +63,10 @@ impl Turns {
 
     /// A visit has ended; the next `srvr` comes after `pace`.
     pub fn finish(&mut self, report: Report, pace: Duration, now: Instant) {
-        let Some(turn) = self.ensembles.get_mut(&report.name).and_then(|known| known.turns.get_mut(&report.pod)) else { return };
-        turn.finish(&report, jittered(pace), jittered(self.mntr_every), now);
+        let Visit { name, place, .. } = &report.visit;
+        let Some(turn) = self.ensembles.get_mut(name).and_then(|known| known.turns.get_mut(&place.pod)) else { return };
+        turn.charge(report.requests, self.request_gap, now);
+        turn.finish(report, jittered(pace), jittered(self.mntr_every), now);
     }
 }
 

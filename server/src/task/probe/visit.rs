@@ -1,38 +1,33 @@
-//! One visit to one member: the questions that are due, one connection after the other.
+//! One visit to one member: the questions that are due, one after the other.
 
-mod directories;
-mod quiet;
+mod admin;
+mod conf;
+mod mntr;
+mod srvr;
 
 use std::time::Duration;
 
-use app::model::{
-    EnsembleName, MyId,
-    member::{Mntr, Seen, Source},
-};
-use tokio::time::{Instant, timeout};
+use app::model::EnsembleName;
+use tokio::time::timeout;
 
 use super::{
     Prober,
-    open::{self, Stream},
+    kept::{Kept, Room},
+    meter::{Meter, Metered},
+    open::Stream,
 };
 use crate::{
     cluster::{DoorError, Place},
-    observed::{Answer, Mode},
-    zk::{
-        admin_server,
-        four_letter::{self, AskError},
-        tls,
-    },
+    observed::Mode,
 };
-
-/// Answers stand for the present for so many intervals.
-const PATIENCE: i64 = 4;
 
 /// What to ask of whom.
 pub struct Visit {
     pub name: EnsembleName,
     /// The pod's uid: an answer is kept under it.
     pub uid: String,
+    /// How often its container had been restarted.
+    pub restarts: u32,
     /// Whether the member led when last asked. The voting view is the leader's to tell, and anybody's while no leader is in sight.
     pub leads: bool,
     pub place: Place,
@@ -41,141 +36,75 @@ pub struct Visit {
     pub logs: bool,
     pub srvr: bool,
     pub mntr: bool,
+    pub conf: bool,
+    /// The connection to its AdminServer that the last visit left open.
+    pub kept: Option<Kept>,
 }
 
-/// What was asked, and the mode that the member named.
+/// What was asked, and what came of it.
 pub struct Report {
-    pub name: EnsembleName,
-    pub pod: String,
-    pub srvr: bool,
-    pub mntr: bool,
+    /// With the connection that this one leaves open.
+    pub visit: Visit,
+    /// The mode that the member named.
     pub mode: Option<Mode>,
+    pub told_conf: bool,
+    /// Whether the ensemble was calm and the member said nothing new.
+    pub was_routine: bool,
+    pub requests: u32,
+}
+
+/// A visit under way.
+struct Visiting<'a> {
+    visit: Visit,
+    prober: &'a Prober,
+    room: &'a Room,
+    meter: &'a Meter,
+    /// For one answer.
+    limit: Duration,
+    is_routine: bool,
 }
 
 impl Visit {
     /// Asks, and hands what was learnt to `live`.
-    pub async fn pay(self, prober: &Prober) -> Report {
-        let limit = Duration::from_millis(prober.config.timeout_ms);
-        let patience_ms = PATIENCE * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / PATIENCE);
-        let mut mode = None;
-        if self.srvr {
-            let asked_at = Instant::now();
-            let (answer, from) = self.ask_srvr(prober, limit).await;
-            let heard = matches!(answer, Answer::Serving { .. } | Answer::NotServing);
-            prober.metrics.probe("srvr", heard, asked_at.elapsed());
-            mode = if let Answer::Serving { mode, .. } = &answer { Some(*mode) } else { None };
-            let now = prober.clock.now();
-            prober.present.probed(&self.name, &self.place.pod, now, |memory| {
-                memory.learn(&self.uid, patience_ms, now, answer, from);
-                memory.asked = mode.map(|_| asked_at).or(memory.asked);
-                memory.plainly = mode.filter(|_| from == Source::Srvr).map(|_| now).or(memory.plainly);
-            });
-            self.learn_tls(prober, limit).await;
+    pub async fn pay(self, prober: &Prober, room: &Room) -> Report {
+        let (meter, limit) = (Meter::default(), Duration::from_millis(prober.config.timeout_ms));
+        let is_routine = prober.present.is_calm(&self.name, prober.clock.now());
+        let mut visiting = Visiting { visit: self, prober, room, meter: &meter, limit, is_routine };
+        let mode = if visiting.visit.srvr { visiting.learn_srvr().await } else { None };
+        if visiting.visit.mntr {
+            Box::pin(visiting.learn_mntr()).await;
         }
-        if self.mntr {
-            let asked_at = Instant::now();
-            let mntr = self.ask_mntr(prober, limit).await;
-            prober.metrics.probe("mntr", mntr.is_some(), asked_at.elapsed());
-            let view = if self.tells_view(prober) { self.ask_voting_view(prober, limit).await } else { None };
-            let now = prober.clock.now();
-            prober.present.probed(&self.name, &self.place.pod, now, |memory| {
-                memory.belong_to(&self.uid);
-                if let Some((value, from)) = mntr {
-                    memory.told(Seen { value, at: now, from });
-                }
-            });
-            if let Some(view) = view {
-                prober.present.told_view(&self.name, view, now);
-            }
-            self.learn_directories(prober, limit).await;
-        }
-        Report { name: self.name, pod: self.place.pod, srvr: self.srvr, mntr: self.mntr, mode }
+        let told_conf = visiting.visit.conf && Box::pin(visiting.learn_conf()).await;
+        let (Visiting { visit, is_routine, .. }, traffic) = (visiting, meter.read());
+        prober.present.costs.add(&visit.name, traffic, prober.clock.now());
+        Report { visit, mode, told_conf, was_routine: is_routine, requests: traffic.requests }
+    }
+}
+
+impl<'a> Visiting<'a> {
+    /// A connection to the client port, for one question.
+    async fn open_client_port(&mut self) -> Result<Metered<'a, Stream>, DoorError> {
+        let stream = self.open(self.visit.place.port).await?;
+        Ok(self.meter.on(stream))
     }
 
-    fn tells_view(&self, prober: &Prober) -> bool {
-        self.leads || prober.present.board.find(&self.name).is_some_and(|row| row.status.leader.is_none())
+    async fn open(&mut self, port: u16) -> Result<Stream, DoorError> {
+        let place = Place { port, ..self.visit.place.clone() };
+        timeout(self.limit, (self.prober.open)(self.visit.name.cluster.clone(), place)).await.unwrap_or(Err(DoorError::Silent))
     }
 
-    async fn ask_srvr(&self, prober: &Prober, limit: Duration) -> (Answer, Source) {
-        if prober.present.is_tls_only(&self.name, &self.place.pod, &self.uid) {
-            return self.ask_behind_tls(prober, limit).await;
-        }
-        if let Some(answer) = self.ask_quietly(prober, limit).await {
-            return (answer, Source::AdminServer);
-        }
-        let stream = match self.open(prober, self.place.port, limit).await {
-            Ok(stream) => stream,
-            Err(error) => return (open::answer(error), Source::Srvr),
-        };
-        let told = four_letter::srvr(stream, limit).await;
-        // A leader that takes no clients (`leaderServes=no`) says that it does not serve; its AdminServer knows better.
-        let second = matches!(told, Ok(Answer::NotServing) | Err(AskError::NotWhitelisted | AskError::Foreign(_)));
-        if second
-            && let Some(stream) = self.open_admin(prober, limit).await
-            && let Ok(answer) = admin_server::server_stats(stream, limit).await
-        {
-            return (answer, Source::AdminServer);
-        }
-        (told.unwrap_or_else(|error| error.answer()), Source::Srvr)
+    fn is_tls_only(&self) -> bool {
+        self.prober.present.is_tls_only(&self.visit.name, &self.visit.place.pod, &self.visit.uid)
     }
 
-    /// A port that says nothing may want TLS first. That does not change while a pod runs.
-    async fn learn_tls(&self, prober: &Prober, limit: Duration) {
-        if !prober.present.may_want_tls(&self.name, &self.place.pod, &self.uid, prober.clock.now()) {
-            return;
-        }
-        let Ok(stream) = self.open(prober, self.place.port, limit).await else { return };
-        let Some(speaks) = tls::answers(stream, limit).await else { return };
-        prober.present.probed(&self.name, &self.place.pod, prober.clock.now(), |memory| {
-            memory.belong_to(&self.uid);
-            memory.tls_only = Some(speaks);
-        });
-        if speaks {
-            prober.present.hurry.ask(&self.name);
-        }
+    /// Whether the AdminServer may answer for the client port. There each question needs a new connection, and mostly leaves a line in the log
+    /// ("Processing srvr command from …"), thousands a day.
+    fn is_quiet(&self) -> bool {
+        let Visit { name, place, uid, logs, .. } = &self.visit;
+        (*logs || self.is_routine) && self.prober.present.may_be_quiet(name, &place.pod, uid, self.prober.clock.now())
     }
 
-    /// The AdminServer tells the same without TLS, unless it is closed, too.
-    async fn ask_behind_tls(&self, prober: &Prober, limit: Duration) -> (Answer, Source) {
-        let told = match self.open_admin(prober, limit).await {
-            Some(stream) => admin_server::server_stats(stream, limit).await.ok(),
-            None => None,
-        };
-        (told.unwrap_or_else(|| Answer::NoWay("its client port speaks only TLS".into())), Source::AdminServer)
-    }
-
-    async fn ask_mntr(&self, prober: &Prober, limit: Duration) -> Option<(Mntr, Source)> {
-        let only_there = prober.present.is_tls_only(&self.name, &self.place.pod, &self.uid);
-        if only_there || self.is_quiet(prober) {
-            let told = self.ask_monitor(prober, limit).await;
-            if told.is_some() || only_there {
-                return told;
-            }
-        }
-        let stream = self.open(prober, self.place.port, limit).await.ok()?;
-        match four_letter::mntr(stream, limit).await {
-            Ok(mntr) => mntr.map(|mntr| (mntr, Source::Mntr)),
-            Err(AskError::NotWhitelisted) => self.ask_monitor(prober, limit).await,
-            Err(_) => None,
-        }
-    }
-
-    async fn ask_monitor(&self, prober: &Prober, limit: Duration) -> Option<(Mntr, Source)> {
-        let stream = self.open_admin(prober, limit).await?;
-        admin_server::monitor(stream, limit).await.ok()?.map(|mntr| (mntr, Source::AdminServer))
-    }
-
-    async fn ask_voting_view(&self, prober: &Prober, limit: Duration) -> Option<Vec<MyId>> {
-        let stream = self.open_admin(prober, limit).await?;
-        admin_server::voting_view(stream, limit).await.ok()?
-    }
-
-    async fn open_admin(&self, prober: &Prober, limit: Duration) -> Option<Stream> {
-        self.open(prober, self.admin_port?, limit).await.ok()
-    }
-
-    async fn open(&self, prober: &Prober, port: u16, limit: Duration) -> Result<Stream, DoorError> {
-        let place = Place { port, ..self.place.clone() };
-        timeout(limit, (prober.open)(self.name.cluster.clone(), place)).await.unwrap_or(Err(DoorError::Silent))
+    fn fold(&self) {
+        self.prober.present.fold(&self.visit.name, self.prober.clock.now());
     }
 }

@@ -8,9 +8,9 @@ use app::model::{
 };
 use serde::{Deserialize, de::DeserializeOwned};
 
-use super::AdminError;
+use super::{AdminError, pairs::Pairs};
 use crate::{
-    observed::{Answer, Directories},
+    observed::{Answer, Conf, Directories},
     zk::{mntr, refusal::NOT_SERVING, srvr},
 };
 
@@ -50,6 +50,10 @@ struct Counters {
 struct Configuration {
     data_dir: String,
     data_log_dir: String,
+    tick_time: Option<i64>,
+    max_client_cnxns: Option<i64>,
+    min_session_timeout: Option<i64>,
+    max_session_timeout: Option<i64>,
 }
 
 #[derive(Deserialize)]
@@ -63,10 +67,12 @@ pub fn most_per_address(body: &[u8]) -> Result<u32, AdminError> {
     Ok(limits.map_or(0, |limits| limits.max_client_cnxns.max(0).unsigned_abs()))
 }
 
-/// Where the server writes; `None` while it does not serve.
-pub fn directories(body: &[u8]) -> Result<Option<Directories>, AdminError> {
-    let configuration = read::<Configuration>(body)?;
-    Ok(configuration.map(|told| Directories::new(&told.data_dir, &told.data_log_dir)))
+/// What the server runs with; `None` while it does not serve.
+pub fn conf(body: &[u8]) -> Result<Option<Conf>, AdminError> {
+    let Some(told) = read::<Configuration>(body)? else { return Ok(None) };
+    let settings = [told.tick_time, told.max_client_cnxns, told.min_session_timeout, told.max_session_timeout, None, None];
+    let directories = Directories::new(&told.data_dir, &told.data_log_dir);
+    Ok(Some(Conf { directories, settings: settings.map(|value| value?.try_into().ok()) }))
 }
 
 /// The participants in order of id; `None` while the server does not serve.
@@ -82,15 +88,17 @@ pub fn monitor(body: &[u8]) -> Result<Option<Mntr>, AdminError> {
     if body.starts_with(b"<html>") {
         return Ok(None);
     }
-    let Some(keys) = read::<serde_json::Map<String, serde_json::Value>>(body)? else { return Ok(None) };
-    let texts: Vec<(String, String)> =
-        keys.into_iter().map(|(key, value)| (key, value.as_str().map_or_else(|| value.to_string(), str::to_owned))).collect();
-    Ok(Some(mntr::collect(texts.iter().map(|(key, value)| (key.as_str(), value.as_str())))))
+    // As text it is checked for UTF-8 once, and not piece by piece.
+    match serde_json::from_str::<Pairs>(str::from_utf8(body).unwrap_or_default()) {
+        Ok(pairs) if pairs.iter().rev().any(|pair| pair == ("error", "null")) => Ok(Some(mntr::collect(pairs.iter()))),
+        _ => read::<Said>(body).map(|_| None),
+    }
 }
 
 /// What `srvr` tells.
 pub fn server_stats(body: &[u8]) -> Result<Answer, AdminError> {
-    let Some(stats) = read::<Stats>(body)? else { return Ok(Answer::NotServing) };
+    // Thousands of these come in a second, and one that has the figures has no error: it is read once.
+    let Some(stats) = serde_json::from_slice::<Stats>(body).map(Some).or_else(|_| read(body))? else { return Ok(Answer::NotServing) };
     let counters = stats.server_stats;
     let mode = srvr::mode(&counters.server_state).ok_or(AdminError::Foreign(counters.server_state))?;
     let srvr = Srvr {
@@ -133,9 +141,10 @@ mod tests {
     }
 
     #[test]
-    fn the_configuration_names_the_directories() {
-        let told = directories(fixture!("3.8.0-leader.configuration.json")).unwrap();
-        assert_eq!(told, Some(Directories::new("/var/lib/zookeeper/s2/data", "/var/lib/zookeeper/s2/datalog")));
+    fn the_configuration_names_the_directories_and_four_settings() {
+        let told = conf(fixture!("3.8.0-leader.configuration.json")).unwrap().unwrap();
+        assert_eq!(told.directories, Directories::new("/var/lib/zookeeper/s2/data", "/var/lib/zookeeper/s2/datalog"));
+        assert_eq!(told.settings, [Some(2_000), Some(0), Some(4_000), Some(40_000), None, None]);
     }
 
     #[test]
@@ -144,6 +153,9 @@ mod tests {
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.data_size), (Some(3), Some(2), Some(224_633_983)));
         let prometheus = monitor(fixture!("3.9.4-leader.monitor.json")).unwrap().unwrap();
         assert_eq!((prometheus.quorum_size, prometheus.peer_state.as_deref()), (Some(3), Some("leading - broadcast")));
+        let heap = monitor(br#"{"jvm_memory_bytes_used{area=\"heap\"}": 2.5E8, "error": null}"#).unwrap().unwrap().load.heap;
+        assert_eq!(heap, Some(250_000_000));
+        assert!(matches!(monitor(br#"{"error": "Unknown command"}"#), Err(AdminError::Said(_))));
     }
 
     #[test]

@@ -1,10 +1,12 @@
-//! One GET on a connection of its own, bounded in bytes and time.
+//! One GET, bounded in bytes and time. A stream that was only lent can take the next one; nothing else is kept in between, not even a buffer.
 
 use std::time::Duration;
 
+use app::model::Timestamp;
 use http_body_util::{BodyExt, Empty, Limited};
 use hyper::{Request, body::Bytes, client::conn::http1, header};
 use hyper_util::rt::TokioIo;
+use time::OffsetDateTime;
 use tokio::time::timeout;
 
 use super::{AdminError, Stream};
@@ -14,18 +16,25 @@ const LONGEST_ANSWER: usize = 16 * 1024 * 1024;
 
 /// The head of a request for a command.
 pub fn request(command: &str) -> http::request::Builder {
-    Request::get(format!("/commands/{command}")).header(header::HOST, "localhost").header(header::CONNECTION, "close")
+    Request::get(format!("/commands/{command}")).header(header::HOST, "localhost")
 }
 
 /// The body of `/commands/<command>`, whatever the status.
 pub async fn get(stream: impl Stream, command: &str, limit: Duration) -> Result<Bytes, AdminError> {
+    Ok(dated(stream, command, limit).await?.0)
+}
+
+/// The same with the server's time, to the second.
+pub async fn dated(stream: impl Stream, command: &str, limit: Duration) -> Result<(Bytes, Option<Timestamp>), AdminError> {
     let exchange = async {
         let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
         let request = request(command).body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;
         let answer = async {
             let response = sender.send_request(request).await?;
+            let date = response.headers().get(header::DATE).and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
             let body = Limited::new(response.into_body(), LONGEST_ANSWER).collect().await;
-            body.map(|body| body.to_bytes()).map_err(|error| AdminError::Body(error.to_string()))
+            body.map(|body| (body.to_bytes(), date.map(|date| OffsetDateTime::from(date).into())))
+                .map_err(|error| AdminError::Body(error.to_string()))
         };
         tokio::pin!(answer);
         // The connection is driven only as long as the answer is awaited: both end together, and no task is left behind.
@@ -44,16 +53,20 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn an_answer_is_read_over_any_stream() {
-        let (ours, mut theirs) = duplex(256);
-        let server = tokio::spawn(async move {
-            let mut request = vec![0; 512];
-            let read = theirs.read(&mut request).await.unwrap();
-            theirs.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}").await.unwrap();
-            String::from_utf8(request[..read].to_vec()).unwrap()
-        });
-        assert_eq!(get(ours, "voting_view", Duration::from_secs(2)).await.unwrap(), "{}");
-        assert!(server.await.unwrap().starts_with("GET /commands/voting_view HTTP/1.1\r\n"));
+    async fn one_stream_takes_one_request_after_the_other() {
+        let (mut ours, mut theirs) = duplex(256);
+        for body in ["content-length: 2\r\n\r\n{}", "transfer-encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n", "content-length: 2\r\n\r\n{}"]
+        {
+            let server = async {
+                let mut request = vec![0; 512];
+                let read = theirs.read(&mut request).await.unwrap();
+                theirs.write_all(format!("HTTP/1.1 200 OK\r\n{body}").as_bytes()).await.unwrap();
+                String::from_utf8(request[..read].to_vec()).unwrap()
+            };
+            let (answer, request) = tokio::join!(get(&mut ours, "voting_view", Duration::from_secs(20)), server);
+            assert_eq!(answer.unwrap(), "{}");
+            assert!(request.starts_with("GET /commands/voting_view HTTP/1.1\r\n"), "{request}");
+        }
     }
 
     #[tokio::test]

@@ -44,7 +44,7 @@ pub enum SnapshotError {
 }
 
 /// Asks for one with a name and password of the scheme `digest`.
-pub async fn snapshot(stream: impl Stream, user: &str, password: &SecretString) -> Result<Snapshot, SnapshotError> {
+pub async fn snapshot(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Snapshot, SnapshotError> {
     let answer =
         timeout(LIMIT, ask(stream, user, password)).await.unwrap_or(Err(AdminError::Silent(LIMIT))).map_err(SnapshotError::Failed)?;
     let number = |name, radix| u64::from_str_radix(answer.headers().get(name)?.to_str().ok()?.trim_start_matches("0x"), radix).ok();
@@ -61,7 +61,7 @@ pub async fn snapshot(stream: impl Stream, user: &str, password: &SecretString) 
     }
 }
 
-async fn ask(stream: impl Stream, user: &str, password: &SecretString) -> Result<Response<Incoming>, AdminError> {
+async fn ask(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Response<Incoming>, AdminError> {
     let request =
         exchange::request("snapshot?streaming=true").header(header::AUTHORIZATION, format!("digest {user}:{}", password.expose_secret()));
     let request = request.body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;

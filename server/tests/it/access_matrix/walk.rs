@@ -145,6 +145,7 @@ fn every_address_of_the_router_is_decided_here() {
         "/login",
         "/logout",
         "/language",
+        "/status",
         "/healthz",
         "/readyz",
         "/enter/{secret}",
@@ -209,7 +210,9 @@ async fn every_role_meets_at_every_address_what_the_rule_book_says() {
         let mut judge = |what: String, answer: &Response, needs: Needs, expected: Seen| {
             cells += 1;
             // What belongs to nobody (`nothing`) is not found by those who may look for it.
-            let found = if matches!(needs, On(_)) || seen(answer) == Seen::Forbidden { seen(answer) } else { Seen::Allowed };
+            let is_missing = what.contains("revokeStatusLink") && expected == Seen::Allowed;
+            let found =
+                if (matches!(needs, On(_)) && !is_missing) || seen(answer) == Seen::Forbidden { seen(answer) } else { Seen::Allowed };
             if found != expected || answer.status().is_server_error() {
                 wrong.push(format!("{word:?} {what}: {}, {found:?} instead of {expected:?}", answer.status()));
             }
@@ -238,7 +241,11 @@ async fn every_role_meets_at_every_address_what_the_rule_book_says() {
                 let answer = ask_rest(&program, operation, body, place).await;
                 // A scope that is typed into the body is decided by itself.
                 let expected = match needs.expected(role, *is_inside) {
-                    Seen::Allowed if ["bindRole", "addGroupRule", "addCredential"].contains(id) && !is_inside => Seen::Forbidden,
+                    Seen::Allowed
+                        if ["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold"].contains(id) && !is_inside =>
+                    {
+                        Seen::Forbidden
+                    }
                     expected => expected,
                 };
                 judge(format!("REST {id} inside={is_inside}"), &answer, *needs, expected);

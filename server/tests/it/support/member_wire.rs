@@ -15,7 +15,7 @@ use tokio::{
         TcpListener, TcpStream,
         tcp::{OwnedReadHalf, OwnedWriteHalf},
     },
-    sync::watch,
+    sync::{Notify, watch},
     task::JoinHandle,
     time::sleep,
 };
@@ -50,6 +50,7 @@ struct Counts {
     all: AtomicUsize,
     /// So many of all were forgotten.
     forgotten: AtomicUsize,
+    closing: Notify,
 }
 
 /// One connection: which of all it is.
@@ -101,6 +102,11 @@ impl Wire {
         self.mode.send_replace(mode);
     }
 
+    /// Closes the connections that are open, as a server does with idle ones. New ones work.
+    pub fn closes(&self) {
+        self.counts.closing.notify_waiters();
+    }
+
     /// Says nothing more on the connections that are open, as a gateway does that lost them. New ones work.
     pub fn forgets(&self) {
         self.counts.forgotten.store(self.counts.all.load(Ordering::SeqCst), Ordering::SeqCst);
@@ -123,6 +129,7 @@ async fn carry(near: TcpStream, server: SocketAddr, mut mode: watch::Receiver<Mo
         () = pump(near_read, far_write, mode.clone(), &[Mode::Hang], line) => {}
         () = pump(far_read, near_write, mode.clone(), &[Mode::Hang, Mode::Unanswered], line) => {}
         _ = mode.wait_for(|mode| *mode == Mode::Cut) => {}
+        () = line.0.closing.notified() => {}
     }
 }
 

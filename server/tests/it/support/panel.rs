@@ -2,6 +2,7 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
+use app::model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
 use server::{
     Panel,
@@ -62,7 +63,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
         oidc: None,
         session: server::config::SessionConfig { secure_cookie: false, ..Default::default() },
-        probe: Default::default(),
+        probe: server::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
         operation: server::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
         versions: vec![app::model::create::VersionOffer {
             version: "3.9.4".into(),
@@ -78,6 +79,8 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         },
         backup: Default::default(),
         history: server::config::HistoryConfig { enabled: false },
+        alerts: server::config::AlertsConfig { enabled: false, receivers: Vec::new() },
+        prometheus: Vec::new(),
         log: Default::default(),
     }
 }
@@ -90,11 +93,12 @@ pub async fn signed_in() -> (TestPanel, TestDatabase) {
     (panel, database)
 }
 
-/// The REST address of the shared ensemble, once the panel knows it.
+/// The REST address of the shared ensemble, once the panel has heard it serve.
 pub async fn known(panel: &TestPanel) -> String {
     let shared = Members::shared().await;
-    let is_known = async || panel.panel.services.present.names().iter().any(|name| name.namespace == shared.namespace);
-    panel.until("an ensemble is known", is_known).await;
+    // Its objects come before its members' first answers, and znodes are read only through a member that has answered.
+    let serves = |status: &Arc<EnsembleStatus>| status.name.namespace == shared.namespace && status.leader.is_some();
+    panel.until("an ensemble is known to serve", async || panel.panel.services.present.board.statuses().iter().any(serves)).await;
     format!("/ensembles/test/{}/zk", shared.namespace)
 }
 

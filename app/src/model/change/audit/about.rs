@@ -6,9 +6,9 @@ use super::AuditEvent;
 use crate::model::access::Binding;
 
 /// The words by which recorded states name what was changed, the narrowest first.
-const SUBJECTS: [&str; 7] = ["znode", "token", "group", "account", "credential", "operator", "package"];
+const SUBJECTS: [&str; 10] = ["znode", "token", "group", "account", "credential", "operator", "package", "alerts", "receiver", "link"];
 
-/// A znode, an account, a token, a group, a credential, an operator or a package, with the role that it was given or lost.
+/// A znode, an account, a token, a group, a credential, an operator, a package, alerts, a receiver or a link, with the role that it was given or lost.
 #[derive(Clone, Debug, PartialEq)]
 pub struct About {
     /// Its name.

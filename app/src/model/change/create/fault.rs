@@ -66,6 +66,16 @@ pub enum Field {
     Mode,
     /// A time to live.
     Ttl,
+    /// A rule of alerts.
+    Rule,
+    /// A selector of ensembles.
+    Labels,
+    /// The limit of a rule.
+    Limit,
+    /// For how long a rule must hold.
+    Seconds,
+    /// For how long alerts are muted.
+    Hours,
     /// A limit of a quota.
     Quota(QuotaLimit),
     /// A setting of ZooKeeper.
@@ -112,6 +122,11 @@ impl Field {
             Field::Acl => "acl",
             Field::Mode => "mode",
             Field::Ttl => "ttl",
+            Field::Rule => "rule",
+            Field::Labels => "labels",
+            Field::Limit => "limit",
+            Field::Seconds => "seconds",
+            Field::Hours => "hours",
             Field::Quota(limit) => limit.key(),
             Field::Setting(key) => key.key(),
             Field::Pod(key) => key.key(),
@@ -165,6 +180,12 @@ pub enum FieldFault {
     TooShort { least: u16 },
     /// A colon, which ends a name.
     NoColon,
+    /// Not a selector of labels.
+    NotASelector,
+    /// A limit for a rule that has no number.
+    NoLimit,
+    /// A rule of a cluster or of Menagerie itself, for less than that.
+    RuleIsWider,
     /// A path, where only whole ensembles count.
     WholeEnsembles,
     /// No key is configured that could encrypt it.

@@ -95,6 +95,7 @@ fn member(myid: MyId) -> Member {
             deleting: false,
         }),
         storage: kept_on(&format!("data-orders-{}", myid - 1)),
+        survey: Default::default(),
     }
 }
 

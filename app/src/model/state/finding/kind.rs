@@ -37,6 +37,10 @@ impl Finding {
             Finding::ReleaseEnded { .. } => "release_unsupported",
             Finding::HeapCrowded { .. } => "heap_fills",
             Finding::EpochEnds { .. } => "epoch_ends",
+            Finding::VolumeFills { .. } => "volume_fills",
+            Finding::ConnectionsNearLimit { .. } => "connections_near_limit",
+            Finding::CertificateEnds { .. } => "certificate_ends",
+            Finding::ClockDiffers { .. } => "clock_differs",
             Finding::AclsSkipped { .. } => "acls_not_enforced",
             Finding::CopiesOpen { .. } => "snapshots_open",
             Finding::Unprotected => "unprotected",
@@ -60,6 +64,10 @@ impl Finding {
                 | Finding::ReleaseFlawed { .. }
                 | Finding::ReleaseEnded { .. }
                 | Finding::HeapCrowded { .. }
+                | Finding::VolumeFills { .. }
+                | Finding::ConnectionsNearLimit { .. }
+                | Finding::CertificateEnds { .. }
+                | Finding::ClockDiffers { .. }
                 | Finding::AclsSkipped { .. }
                 | Finding::CopiesOpen { .. }
                 | Finding::RunElsewhere { led: true, .. }

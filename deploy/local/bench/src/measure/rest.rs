@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 use super::{panel::Panel, process, report::Report};
 use crate::Outcome;
 
-/// The bustle of the start is over by then, and its memory given back.
-const SETTLE: Duration = Duration::from_secs(40);
+/// By then every ensemble's configuration has been read, and the memory of the start is given back.
+const SETTLE: Duration = Duration::from_secs(150);
 /// History is written once in this time.
 const SPAN: Duration = Duration::from_secs(60);
 

@@ -59,7 +59,7 @@ pub(super) fn belongs(name: &str, method: &HttpMethod, path: &str, has_if_match:
         "NoEnsemble" => path.contains("{namespace}") && !of_operators && !of_objects && !path.contains("/znode") && !reads_object,
         "NoZnode" | "BadPath" | "Denied" => path.contains("/znode"),
         "NoOperation" => path.contains("/operations/{id}"),
-        "NoGrant" => of_access && (path.contains("{id}") || posts),
+        "NoGrant" => (of_access && (path.contains("{id}") || posts)) || (path.contains("/alert") && path.contains("{id}")),
         "BackupConflict" => of_backups,
         "Conflict" => posts && !of_backups && !of_access && !of_packages && !is_update && !path.contains("/znode"),
         "ZnodeConflict" => posts && path.contains("/znode"),

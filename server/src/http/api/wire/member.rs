@@ -69,6 +69,6 @@ impl From<model::Member> for Member {
 }
 
 /// The word of a model's enum, as it is serialized everywhere.
-pub(super) fn word(value: &impl Serialize) -> String {
+pub fn word(value: &impl Serialize) -> String {
     serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
 }

@@ -26,9 +26,9 @@ pub struct Timeline {
 pub struct TimelineEntry {
     #[schema(format = DateTime)]
     pub at: String,
-    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes` or `operation`; more may be added.
+    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation` or `alert`; more may be added.
     pub kind: String,
-    /// By kind: the new health, the member's pod, the kind of finding, the Kubernetes object or the operation's id.
+    /// By kind: the new health, the member's pod, the kind of finding, the Kubernetes object, the operation's id or the alert's rule.
     pub subject: Option<String>,
     /// For people.
     pub text: String,
@@ -74,6 +74,7 @@ impl From<Entry> for TimelineEntry {
             Event::Found(finding) => ("found", Some(finding.kind().into())),
             Event::Resolved(kind) => ("resolved", Some(kind)),
             Event::Kubernetes(event) => ("kubernetes", Some(event.object)),
+            Event::Alert { rule, .. } => ("alert", rule.map(|rule| rule.key().into())),
             Event::Operation(row) => ("operation", Some(row.id.0)),
         };
         Self { at: at.rfc3339(), kind: kind.into(), subject, text }

@@ -71,6 +71,7 @@ fn member(myid: MyId) -> Member {
         facts: Some(PodFacts { uid: format!("new{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() }),
         volume: None,
         storage: Default::default(),
+        survey: Default::default(),
     }
 }
 
@@ -81,6 +82,7 @@ fn observed(status: &EnsembleStatus) -> ObservedEnsemble {
         uid: status.uid.clone(),
         resource_version: String::new(),
         created_at: None,
+        labels: Default::default(),
         driver: status.driver,
         layout: status.layout,
         chain: vec![],

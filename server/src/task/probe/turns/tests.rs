@@ -28,6 +28,7 @@ fn pods(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         uid: "sts".into(),
         resource_version: "1".into(),
         created_at: None,
+        labels: Default::default(),
         driver: DriverKind::StatefulSet,
         layout: Layout::Other,
         chain: vec![],
@@ -75,8 +76,8 @@ fn follow(turns: &mut Turns, ensembles: &[Arc<ObservedEnsemble>], now: Instant) 
     turns.due(now)
 }
 
-fn report(visit: &Visit, mode: Option<Mode>) -> Report {
-    Report { name: visit.name.clone(), pod: visit.place.pod.clone(), srvr: visit.srvr, mntr: visit.mntr, mode }
+fn report(visit: Visit, mode: Option<Mode>) -> Report {
+    Report { told_conf: visit.conf, visit, mode, was_routine: false, requests: 3 }
 }
 
 #[test]
@@ -93,13 +94,13 @@ fn the_longer_question_follows_the_first_answer_and_every_change_of_role() {
     let orders = [pods("orders", &["a"])];
     let first = follow(&mut turns, &orders, now).remove(0);
     assert!(first.srvr && !first.mntr);
-    turns.finish(report(&first, Some(Mode::Follower)), PACE, now);
+    turns.finish(report(first, Some(Mode::Follower)), PACE, now);
     let second = follow(&mut turns, &orders, now).remove(0);
     assert!(second.mntr && !second.srvr);
-    turns.finish(report(&second, None), PACE, now);
+    turns.finish(report(second, None), PACE, now);
     let third = follow(&mut turns, &orders, now + PACE * 2).remove(0);
     assert!(third.srvr && !third.mntr);
-    turns.finish(report(&third, Some(Mode::Leader)), PACE, now + PACE * 2);
+    turns.finish(report(third, Some(Mode::Leader)), PACE, now + PACE * 2);
     assert!(follow(&mut turns, &orders, now + PACE * 2).remove(0).leads);
 }
 
@@ -109,7 +110,7 @@ fn a_pod_that_changed_is_asked_at_once_even_after_a_visit_that_is_under_way() {
     let visit = follow(&mut turns, &[pods("orders", &["a"])], now).remove(0);
     let changed = [pods("orders", &["b"])];
     assert!(follow(&mut turns, &changed, now).is_empty());
-    turns.finish(report(&visit, None), PACE, now);
+    turns.finish(report(visit, None), PACE, now);
     assert_eq!(follow(&mut turns, &changed, now).remove(0).uid, "b");
 }
 
@@ -118,7 +119,7 @@ fn a_wish_brings_the_turn_forward() {
     let (mut turns, now) = (turns(), Instant::now());
     let orders = pods("orders", &["a"]);
     let visit = follow(&mut turns, std::slice::from_ref(&orders), now).remove(0);
-    turns.finish(report(&visit, None), PACE, now);
+    turns.finish(report(visit, None), PACE, now);
     assert!(follow(&mut turns, std::slice::from_ref(&orders), now).is_empty());
     turns.follow(std::slice::from_ref(&orders), &HashSet::from([orders.name.clone()]), now);
     assert_eq!(turns.due(now).len(), 1);
@@ -129,7 +130,7 @@ fn an_ensemble_that_is_gone_has_no_turns_and_its_late_report_is_dropped() {
     let (mut turns, now) = (turns(), Instant::now());
     let visit = follow(&mut turns, &[pods("orders", &["a"])], now).remove(0);
     assert!(follow(&mut turns, &[], now).is_empty());
-    turns.finish(report(&visit, None), PACE, now);
+    turns.finish(report(visit, None), PACE, now);
     assert!(turns.ensembles.is_empty());
 }
 
@@ -140,4 +141,35 @@ fn one_of_two_ensembles_that_is_gone_is_forgotten_alone() {
     assert_eq!(follow(&mut turns, &[orders, search.clone()], now).len(), 2);
     assert!(follow(&mut turns, std::slice::from_ref(&search), now).is_empty());
     assert_eq!(turns.ensembles.keys().collect::<Vec<_>>(), [&search.name]);
+}
+
+#[test]
+fn however_a_member_is_hurried_its_budget_is_kept_and_it_is_never_left_alone() {
+    let (mut turns, began, orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
+    let mut visits = Vec::new();
+    for now in (0..6_000).map(|tick| began + Duration::from_millis(10 * tick)) {
+        turns.follow(&orders, &HashSet::from([orders[0].name.clone()]), now);
+        for visit in turns.due(now) {
+            visits.push(now);
+            turns.finish(report(visit, Some(Mode::Leader)), PACE, now);
+        }
+    }
+    assert!(3 * visits.len() as u32 <= ProbeConfig::default().budget(1).ever, "{} visits", visits.len());
+    assert!(visits.len() >= 100 && visits.windows(2).all(|pair| pair[1] - pair[0] < Duration::from_secs(1)));
+}
+
+#[test]
+fn settings_are_asked_for_once_after_each_start_of_the_server() {
+    let (mut turns, mut now, mut orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
+    for _ in 0..2 {
+        let mut asked = 0;
+        for _ in 0..30 {
+            now += PACE * 2;
+            let visit = follow(&mut turns, &orders, now).remove(0);
+            asked += usize::from(visit.conf);
+            turns.finish(report(visit, Some(Mode::Follower)), PACE, now);
+        }
+        assert_eq!(asked, 1);
+        Arc::make_mut(&mut orders[0]).members[0].facts.as_mut().unwrap().restarts += 1;
+    }
 }

@@ -7,12 +7,18 @@ use tokio::time::Instant;
 
 use crate::{
     cluster::Place,
+    config::ProbeConfig,
     observed::{Mode, ObservedEnsemble, ObservedMember},
-    task::probe::visit::{Report, Visit},
+    task::probe::{
+        kept::Kept,
+        visit::{Report, Visit},
+    },
 };
 
 /// A visit that did not report back by then is taken for lost.
 const LOST: Duration = Duration::from_secs(60);
+/// A member that does not tell what it runs with is left alone after so many times.
+const CONF_TRIES: u8 = 5;
 
 /// When a member is asked next.
 pub struct Turn {
@@ -25,6 +31,12 @@ pub struct Turn {
     mntr_at: Instant,
     busy_since: Option<Instant>,
     again: bool,
+    conf_tries: u8,
+    /// Before this its budget allows no visit, whoever asks for one.
+    allowed_at: Instant,
+    /// When all that was asked is paid for.
+    paid_at: Instant,
+    kept: Option<Kept>,
 }
 
 /// The pod's facts, where there is a running pod to ask.
@@ -36,11 +48,27 @@ impl Turn {
     /// A member that nobody asked yet.
     pub fn new(observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, now: Instant) -> Self {
         let (observed, facts) = (observed.clone(), facts.clone());
-        Self { observed, index, facts, mode: None, srvr_at: now, mntr_at: now, busy_since: None, again: false }
+        Self {
+            observed,
+            index,
+            facts,
+            mode: None,
+            srvr_at: now,
+            mntr_at: now,
+            busy_since: None,
+            again: false,
+            conf_tries: CONF_TRIES,
+            allowed_at: now,
+            paid_at: now,
+            kept: None,
+        }
     }
 
     /// Takes in the objects as they are now. A pod that changed is asked at once, or once more when a visit is under way.
     pub fn follow(&mut self, observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, hurried: bool, now: Instant) {
+        if (&self.facts.uid, self.facts.restarts) != (&facts.uid, facts.restarts) {
+            (self.kept, self.conf_tries) = (None, CONF_TRIES);
+        }
         if hurried || self.facts != *facts {
             self.facts.clone_from(facts);
             self.srvr_at = now;
@@ -53,17 +81,28 @@ impl Turn {
         self.index = index;
     }
 
+    /// Each request uses up a gap; a burst of them is lent.
+    pub fn charge(&mut self, requests: u32, gap: Duration, now: Instant) {
+        self.paid_at = self.paid_at.max(now) + gap * requests;
+        self.allowed_at = self.paid_at.checked_sub(gap * ProbeConfig::BURST).unwrap_or(now);
+    }
+
     /// A visit has ended; the next questions come after these times.
-    pub fn finish(&mut self, report: &Report, srvr_after: Duration, mntr_after: Duration, now: Instant) {
+    pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, now: Instant) {
         self.busy_since = None;
-        if report.srvr {
+        let visit = report.visit;
+        if (&visit.uid, visit.restarts) == (&self.facts.uid, self.facts.restarts) {
+            self.kept = visit.kept;
+            self.conf_tries = if report.told_conf { 0 } else { self.conf_tries.saturating_sub(visit.conf.into()) };
+        }
+        if visit.srvr {
             self.srvr_at = now + srvr_after;
             if report.mode.is_some() && report.mode != self.mode {
                 self.mntr_at = now;
             }
             self.mode = report.mode;
         }
-        if report.mntr {
+        if visit.mntr {
             self.mntr_at = now + mntr_after;
         }
         if std::mem::take(&mut self.again) {
@@ -73,7 +112,7 @@ impl Turn {
 
     /// The visit that is due, if any. A member is visited by one at a time.
     pub fn visit(&mut self, now: Instant) -> Option<Visit> {
-        if self.busy_since.is_some_and(|since| since + LOST > now) {
+        if now < self.allowed_at || self.busy_since.is_some_and(|since| since + LOST > now) {
             return None;
         }
         let srvr = self.srvr_at <= now;
@@ -87,6 +126,7 @@ impl Turn {
         Some(Visit {
             name: self.observed.name.clone(),
             uid: self.facts.uid.clone(),
+            restarts: self.facts.restarts,
             leads: matches!(self.mode, Some(Mode::Leader | Mode::Standalone)),
             place: Place {
                 namespace: self.observed.name.namespace.clone(),
@@ -98,6 +138,8 @@ impl Turn {
             logs: self.observed.layout != Layout::Menagerie,
             srvr,
             mntr,
+            conf: mntr && self.conf_tries > 0,
+            kept: self.kept.take(),
         })
     }
 }

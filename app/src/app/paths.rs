@@ -1,0 +1,56 @@
+//! How the router reads a path.
+
+use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment};
+
+use crate::routes;
+
+/// What stands before every path: the browser's addresses begin with the base, those that reach the server do not.
+#[derive(Clone, Copy, Debug)]
+pub struct Base;
+
+impl PossibleRouteMatch for Base {
+    fn optional(&self) -> bool {
+        false
+    }
+
+    fn test<'a>(&self, path: &'a str) -> Option<PartialPathMatch<'a>> {
+        let (base, rest) = routes::parted(path);
+        Some(PartialPathMatch::new(rest, Vec::new(), base))
+    }
+
+    fn generate_path(&self, _path: &mut Vec<PathSegment>) {}
+}
+
+/// Segments, of which those with a colon are parameters.
+#[derive(Clone, Copy, Debug)]
+pub struct Pattern(pub &'static str);
+
+impl Pattern {
+    fn segments(self) -> impl Iterator<Item = &'static str> {
+        self.0.split('/').filter(|segment| !segment.is_empty())
+    }
+}
+
+impl PossibleRouteMatch for Pattern {
+    fn optional(&self) -> bool {
+        false
+    }
+
+    fn test<'a>(&self, path: &'a str) -> Option<PartialPathMatch<'a>> {
+        let (mut rest, mut params) = (path, Vec::new());
+        for segment in self.segments() {
+            let found =
+                segment.strip_prefix(':').map_or_else(|| StaticSegment(segment).test(rest), |name| ParamSegment(name).test(rest))?;
+            rest = found.remaining();
+            params.extend(found.params());
+        }
+        Some(PartialPathMatch::new(rest, params, path.strip_suffix(rest)?))
+    }
+
+    fn generate_path(&self, path: &mut Vec<PathSegment>) {
+        let one = |segment: &'static str| {
+            segment.strip_prefix(':').map_or(PathSegment::Static(segment.into()), |name| PathSegment::Param(name.into()))
+        };
+        path.extend(self.segments().map(one));
+    }
+}

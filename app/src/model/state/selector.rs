@@ -1,0 +1,127 @@
+//! Labels that an ensemble must have, as kubectl takes them: `team=orders,tier!=test,backup`.
+
+use std::{collections::BTreeMap, fmt, str::FromStr};
+
+use serde::{Deserialize, Serialize};
+
+/// The labels of an object.
+pub type Labels = BTreeMap<String, String>;
+
+/// Terms, all of which must hold. Without any, everything is selected.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct Selector(Vec<Term>);
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Term {
+    key: String,
+    /// Any, without one.
+    value: Option<String>,
+    is_negated: bool,
+}
+
+/// A text that is no selector.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("expected labels like `team=orders,tier!=test`")]
+pub struct SelectorFault;
+
+/// Characters of a selector.
+const LONGEST: usize = 1_000;
+
+impl Selector {
+    /// Whether it asks for nothing.
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether an object with these labels is meant.
+    pub fn selects(&self, labels: &Labels) -> bool {
+        let is_there = |term: &Term| labels.get(&term.key).is_some_and(|value| term.value.as_ref().is_none_or(|wanted| wanted == value));
+        self.0.iter().all(|term| is_there(term) != term.is_negated)
+    }
+}
+
+impl FromStr for Selector {
+    type Err = SelectorFault;
+
+    fn from_str(text: &str) -> Result<Self, SelectorFault> {
+        let terms = text.split(',').map(str::trim).filter(|term| !term.is_empty()).map(term);
+        let mut terms: Vec<Term> = (text.len() <= LONGEST).then(|| terms.collect::<Option<_>>()).flatten().ok_or(SelectorFault)?;
+        terms.sort();
+        terms.dedup();
+        Ok(Self(terms))
+    }
+}
+
+fn term(text: &str) -> Option<Term> {
+    let (key, value, is_negated) = match text.split_once('=') {
+        Some((key, value)) => match key.strip_suffix('!') {
+            Some(key) => (key, Some(value), true),
+            None => (key, Some(value.strip_prefix('=').unwrap_or(value)), false),
+        },
+        None => text.strip_prefix('!').map_or((text, None, false), |key| (key, None, true)),
+    };
+    let (key, value) = (key.trim(), value.map(str::trim));
+    let is_plain = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
+    (!key.is_empty() && is_plain(key) && value.is_none_or(is_plain)).then(|| Term {
+        key: key.into(),
+        value: value.map(Into::into),
+        is_negated,
+    })
+}
+
+impl fmt::Display for Selector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (index, Term { key, value, is_negated }) in self.0.iter().enumerate() {
+            let (comma, not) = (if index > 0 { "," } else { "" }, if *is_negated { "!" } else { "" });
+            match value {
+                Some(value) => write!(f, "{comma}{key}{not}={value}"),
+                None => write!(f, "{comma}{not}{key}"),
+            }?;
+        }
+        Ok(())
+    }
+}
+
+impl TryFrom<String> for Selector {
+    type Error = SelectorFault;
+
+    fn try_from(text: String) -> Result<Self, SelectorFault> {
+        text.parse()
+    }
+}
+
+impl From<Selector> for String {
+    fn from(selector: Selector) -> Self {
+        selector.to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_selector_means_what_it_means_to_kubectl() {
+        let labels = Labels::from([("team".into(), "orders".into()), ("app.kubernetes.io/name".into(), "zookeeper".into())]);
+        let selects = |text: &str| text.parse::<Selector>().map(|selector| selector.selects(&labels));
+        for text in ["", " team = orders , ", "team==orders,tier!=test", "app.kubernetes.io/name", "!tier"] {
+            assert_eq!(selects(text), Ok(true), "{text}");
+        }
+        for text in ["team=shop", "team!=orders", "tier", "!team", "team=", "team=orders,tier=1"] {
+            assert_eq!(selects(text), Ok(false), "{text}");
+        }
+        for text in ["team: orders", "team in (a,b)", "=a", "!", "team=a b", "团队=a"] {
+            assert_eq!(selects(text), Err(SelectorFault), "{text}");
+        }
+    }
+
+    #[test]
+    fn every_short_text_that_is_read_is_written_so_that_it_reads_the_same() {
+        const LETTERS: [char; 6] = ['a', 'b', '=', '!', ',', ' '];
+        let text = |number: usize| (0..6).map(|place| LETTERS[number / 6_usize.pow(place) % 6]).collect::<String>();
+        let read: Vec<Selector> = (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();
+        assert!(read.len() > 1_000);
+        assert!(read.iter().all(|selector| selector.to_string().parse().as_ref() == Ok(selector)));
+    }
+}

@@ -1,0 +1,143 @@
+//! Reads what the server wrote, in little code. `serde_json` is made for speed and exact errors, and repeats its parser inside the reader of every struct:
+//! that was a fifth of the page's program. Here it parses once, into its own tree, and a struct only walks that.
+
+mod access;
+#[cfg(test)]
+mod tests;
+
+use std::{fmt, slice};
+
+use serde::de::{self, DeserializeOwned, Deserializer, Visitor};
+use serde_json::{Value, map};
+
+/// Not what the page expects. Only another release of the server writes that, and nobody is helped by knowing where.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("unexpected JSON")]
+pub struct Unreadable;
+
+type Result<T> = std::result::Result<T, Unreadable>;
+
+/// The value of a text.
+pub fn read<T: DeserializeOwned>(text: &str) -> Result<T> {
+    T::deserialize(Json::of(&tree(text)?))
+}
+
+fn tree(text: &str) -> Result<Value> {
+    serde_json::from_str(text).map_err(|_| Unreadable)
+}
+
+impl de::Error for Unreadable {
+    fn custom<T: fmt::Display>(_: T) -> Self {
+        Self
+    }
+}
+
+/// A value, or the key of one.
+#[derive(Clone, Copy)]
+struct Json<'a>(&'a Value, Option<&'a str>);
+
+struct Items<'a>(slice::Iter<'a, Value>);
+
+/// With the value whose key was read last.
+struct Entries<'a>(map::Iter<'a>, &'a Value);
+
+/// Its name and its content.
+struct Variant<'a>(Json<'a>, Json<'a>);
+
+impl<'a> Json<'a> {
+    const fn of(value: &'a Value) -> Self {
+        Self(value, None)
+    }
+
+    const fn key(key: &'a str) -> Self {
+        Self(&Value::Null, Some(key))
+    }
+
+    fn text(self) -> Option<&'a str> {
+        self.1.or(self.0.as_str())
+    }
+
+    fn unsigned(self) -> Option<u64> {
+        self.0.as_u64().or_else(|| self.1?.parse().ok())
+    }
+
+    fn signed(self) -> Option<i64> {
+        self.0.as_i64().or_else(|| self.1?.parse().ok())
+    }
+
+    fn items(self) -> Option<Items<'a>> {
+        Some(Items(self.0.as_array()?.iter()))
+    }
+
+    fn entries(self) -> Option<Entries<'a>> {
+        Some(Entries(self.0.as_object()?.iter(), &Value::Null))
+    }
+
+    /// A name alone, or an object with the name as its one key.
+    fn variant(self) -> Option<Variant<'a>> {
+        let Some(mut entries) = self.entries() else { return Some(Variant(self, Self::of(&Value::Null))) };
+        Some(Variant(entries.next_key()?, Self::of(entries.1)))
+    }
+}
+
+impl<'a> Entries<'a> {
+    fn next_key(&mut self) -> Option<Json<'a>> {
+        let (key, value) = self.0.next()?;
+        self.1 = value;
+        Some(Json::key(key))
+    }
+}
+
+/// Methods that take one kind of value, and have a visitor visit it.
+macro_rules! only {
+    ($($visit:ident($take:expr): $($method:ident($($unused:ty),*))*;)*) => { $($(
+        fn $method<V: Visitor<'de>>(self, $(_: $unused,)* visitor: V) -> Result<V::Value> {
+            visitor.$visit($take(self).ok_or(Unreadable)?)
+        }
+    )*)* };
+}
+
+impl<'de> Deserializer<'de> for Json<'_> {
+    type Error = Unreadable;
+
+    only! {
+        visit_bool(|json: Self| json.0.as_bool()): deserialize_bool();
+        visit_u64(Self::unsigned): deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64();
+        visit_i64(Self::signed): deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64();
+        visit_f64(|json: Self| json.0.as_f64()): deserialize_f32() deserialize_f64();
+        visit_str(Self::text): deserialize_char() deserialize_str() deserialize_string() deserialize_identifier();
+        visit_seq(Self::items): deserialize_seq() deserialize_tuple(usize) deserialize_tuple_struct(&'static str, usize) deserialize_bytes() deserialize_byte_buf();
+        visit_map(Self::entries): deserialize_map() deserialize_struct(&'static str, &'static [&'static str]);
+        visit_enum(Self::variant): deserialize_enum(&'static str, &'static [&'static str]);
+        visit_newtype_struct(Some): deserialize_newtype_struct(&'static str);
+    }
+
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
+        if self.0.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
+    }
+
+    fn deserialize_unit<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
+        self.0.as_null().ok_or(Unreadable).and_then(|()| visitor.visit_unit())
+    }
+
+    fn deserialize_unit_struct<V: Visitor<'de>>(self, _: &'static str, visitor: V) -> Result<V::Value> {
+        self.deserialize_unit(visitor)
+    }
+
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
+        visitor.visit_unit()
+    }
+
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
+        match self.0 {
+            Value::Null if self.1.is_none() => visitor.visit_unit(),
+            Value::Bool(_) => self.deserialize_bool(visitor),
+            Value::Number(number) if number.is_u64() => self.deserialize_u64(visitor),
+            Value::Number(number) if number.is_i64() => self.deserialize_i64(visitor),
+            Value::Number(_) => self.deserialize_f64(visitor),
+            Value::Null | Value::String(_) => self.deserialize_str(visitor),
+            Value::Array(_) => self.deserialize_seq(visitor),
+            Value::Object(_) => self.deserialize_map(visitor),
+        }
+    }
+}

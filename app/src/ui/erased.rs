@@ -1,0 +1,79 @@
+//! A view without its type. Leptos keeps two ways to hydrate each erased view, at once and step by step, and a browser would load both. Only the router has
+//! to wait for anything, and it does so before it draws.
+
+use leptos::prelude::*;
+
+/// Instead of `into_any`, for large views.
+#[cfg(feature = "ssr")]
+pub fn erased(view: impl IntoView + 'static) -> AnyView {
+    view.into_any()
+}
+
+/// Instead of `into_any`, for large views.
+#[cfg(not(feature = "ssr"))]
+pub fn erased(view: impl IntoView + 'static) -> AnyView {
+    browser::AtOnce(view).into_any()
+}
+
+#[cfg(not(feature = "ssr"))]
+mod browser {
+    use leptos::{
+        attr::{Attribute, any_attribute::AnyAttribute},
+        prelude::*,
+        tachys::{
+            hydration::Cursor,
+            view::{Position, PositionState},
+        },
+    };
+
+    /// The same view, but for `hydrate_async`, which is left to its default: `hydrate`.
+    pub struct AtOnce<V>(pub V);
+
+    impl<V: Render> Render for AtOnce<V> {
+        type State = V::State;
+
+        fn build(self) -> V::State {
+            self.0.build()
+        }
+
+        fn rebuild(self, state: &mut V::State) {
+            self.0.rebuild(state);
+        }
+    }
+
+    impl<V: AddAnyAttr> AddAnyAttr for AtOnce<V> {
+        type Output<A: Attribute> = AtOnce<V::Output<A>>;
+
+        fn add_any_attr<A: Attribute>(self, attribute: A) -> Self::Output<A> {
+            AtOnce(self.0.add_any_attr(attribute))
+        }
+    }
+
+    impl<V: RenderHtml> RenderHtml for AtOnce<V> {
+        type AsyncOutput = V::AsyncOutput;
+        type Owned = AtOnce<V::Owned>;
+
+        const MIN_LENGTH: usize = V::MIN_LENGTH;
+        const EXISTS: bool = V::EXISTS;
+
+        fn dry_resolve(&mut self) {
+            self.0.dry_resolve();
+        }
+
+        fn resolve(self) -> impl Future<Output = V::AsyncOutput> + Send {
+            self.0.resolve()
+        }
+
+        fn to_html_with_buf(self, html: &mut String, position: &mut Position, escape: bool, marks: bool, more: Vec<AnyAttribute>) {
+            self.0.to_html_with_buf(html, position, escape, marks, more);
+        }
+
+        fn hydrate<const FROM_SERVER: bool>(self, cursor: &Cursor, position: &PositionState) -> V::State {
+            self.0.hydrate::<FROM_SERVER>(cursor, position)
+        }
+
+        fn into_owned(self) -> Self::Owned {
+            AtOnce(self.0.into_owned())
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! What members say. The long answers are those of real servers, with the few values changed that must fit.
+
+use std::{collections::HashMap, time::Instant};
+
+use crate::fleet::{CLIENT_PORT, Ensemble, Member, Part};
+
+macro_rules! recorded {
+    ($name:literal) => {
+        include_str!(concat!("../../../../../server/src/zk/fixtures/", $name))
+    };
+}
+
+const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests\n";
+/// Transactions a second of every ensemble: its counters never rest.
+const PACE: u64 = 20;
+/// How far a member that lags is behind.
+const BEHIND: u64 = 5_000;
+
+pub struct Answers {
+    began: Instant,
+    /// `mntr` and `monitor`, by whether the member leads and the size of its ensemble.
+    long: HashMap<(bool, u8), (String, String)>,
+}
+
+/// What `srvr` and `server_stats` tell.
+struct Counters {
+    version: &'static str,
+    mode: &'static str,
+    zxid: u64,
+    connections: u64,
+    znodes: u64,
+}
+
+impl Answers {
+    pub fn new() -> Self {
+        let kinds = Ensemble::all().take(3).flat_map(|ensemble| [(true, ensemble.size()), (false, ensemble.size())]);
+        let both = |(leads, size)| (mntr(leads, size), monitor(&mntr(leads, size)));
+        Self { began: Instant::now(), long: kinds.map(|kind| (kind, both(kind))).collect() }
+    }
+
+    /// To a four-letter command.
+    pub fn word(&self, member: Member, word: &[u8; 4]) -> String {
+        let Counters { version, mode, zxid, connections, znodes } = self.counters(member);
+        match word {
+            _ if member.part() == Part::Out => NOT_SERVING.into(),
+            b"srvr" => format!(
+                "Zookeeper version: {version}-7246445ec281f3dbf53dc54e970c914f39713903, built on 2025-08-19 19:53 UTC\n\
+                 Latency min/avg/max: 0/0.8574/206\nReceived: 422924\nSent: 438112\nConnections: {connections}\nOutstanding: 0\n\
+                 Zxid: {zxid:#x}\nMode: {mode}\nNode count: {znodes}\n"
+            ),
+            b"mntr" => self.long(member).0.clone(),
+            b"conf" => recorded!("3.8.0-leader.conf.txt").into(),
+            _ => String::new(),
+        }
+    }
+
+    /// To a command of the AdminServer.
+    pub fn command(&self, member: Member, command: &str) -> String {
+        let Counters { version, mode, zxid, connections, znodes } = self.counters(member);
+        match command {
+            _ if member.part() == Part::Out => recorded!("not-serving.server_stats.json").into(),
+            "server_stats" => recorded!("3.9.4-follower.server_stats.json")
+                .replace("3.9.4", version)
+                .replace("follower", mode)
+                .replace("4295167344", &zxid.to_string())
+                .replace("connections\" : 1", &format!("connections\" : {connections}"))
+                .replace("200020", &znodes.to_string()),
+            "monitor" => self.long(member).1.clone(),
+            "configuration" => recorded!("3.8.0-leader.configuration.json").into(),
+            "voting_view" => {
+                let server = |id| format!(r#""{id}" : {{ "server_addresses" : [ "zk-{id}:2888" ], "learner_type" : "participant" }}"#);
+                let servers: Vec<String> = (1..=member.ensemble.size()).map(server).collect();
+                format!(r#"{{ "current_config" : {{ {} }}, "command" : "voting_view", "error" : null }}"#, servers.join(", "))
+            }
+            _ => format!(r#"{{ "command" : "{command}", "error" : "Unknown command: {command}" }}"#),
+        }
+    }
+
+    fn long(&self, member: Member) -> &(String, String) {
+        &self.long[&(member.part() == Part::Leads, member.ensemble.size())]
+    }
+
+    fn counters(&self, member: Member) -> Counters {
+        let (number, seconds) = (u64::from(member.ensemble.0), self.began.elapsed().as_secs());
+        Counters {
+            version: member.ensemble.version(),
+            mode: if member.part() == Part::Leads { "leader" } else { "follower" },
+            zxid: (3 << 32) + 100_000 + seconds * PACE - if member.part() == Part::Lags { BEHIND } else { 0 },
+            connections: 4 + (number + u64::from(member.ordinal) + seconds / 7) % 5,
+            znodes: 1_000 + number * 37,
+        }
+    }
+}
+
+/// The text of `/zookeeper/config`.
+pub fn config(ensemble: Ensemble) -> String {
+    let (name, namespace) = (ensemble.name(), ensemble.namespace());
+    let server = |ordinal: u8| {
+        format!(
+            "server.{}={name}-{ordinal}.{name}.{namespace}.svc.cluster.local:2888:3888:participant;0.0.0.0:{CLIENT_PORT}\n",
+            ordinal + 1
+        )
+    };
+    (0..ensemble.size()).map(server).chain(["version=100000000".into()]).collect()
+}
+
+fn mntr(leads: bool, size: u8) -> String {
+    let text = if leads { recorded!("3.8.0-leader.mntr.txt") } else { recorded!("3.8.0-follower.mntr.txt") };
+    text.replace("zk_quorum_size\t3", &format!("zk_quorum_size\t{size}"))
+        .replace("zk_synced_followers\t2", &format!("zk_synced_followers\t{}", size - 1))
+}
+
+/// The same keys, as Jackson prints them.
+fn monitor(mntr: &str) -> String {
+    let pairs = mntr.lines().filter_map(|line| line.strip_prefix("zk_")?.split_once('\t'));
+    let line = |(key, value): (&str, &str)| match value.parse::<f64>() {
+        Ok(number) if number.is_finite() => format!("  {key:?} : {value},\n"),
+        _ => format!("  {key:?} : {value:?},\n"),
+    };
+    format!("{{\n{}  \"command\" : \"monitor\",\n  \"error\" : null\n}}", pairs.map(line).collect::<String>())
+}

@@ -1,0 +1,39 @@
+//! A log of 100,000 lines, beside the same bytes as Kubernetes hands them out.
+
+use std::time::Instant;
+
+use k8s_openapi::api::core::v1::Pod;
+use kube::{Api, api::LogParams};
+
+use super::{
+    Arguments,
+    panel::Visitor,
+    report::{Report, median},
+};
+use crate::{Failure, Outcome, objects};
+
+const LOGS: &str = "/api/v1/ensembles/bench/legacy/zk-single/logs";
+const LINES: usize = 100_000;
+const ROUNDS: usize = 5;
+
+/// The first page, a search that has to read every line, and the download.
+pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
+    let pods = Api::<Pod>::namespaced(objects::client(&arguments.kubeconfig).await?, "legacy");
+    let all = LogParams { tail_lines: Some(LINES as i64), timestamps: true, ..LogParams::default() };
+    for (figure, asked, least) in [("first page", "", 0), ("search", "?text=needle", 0), ("download", "/export?probes=true", LINES)] {
+        let (mut ours, mut theirs) = (Vec::new(), Vec::new());
+        for _ in 0..ROUNDS {
+            ours.push(timed(least, async { Ok(visitor.visit(&format!("{LOGS}{asked}")).await?.text().await?) }).await?);
+            theirs.push(timed(LINES, async { Ok(pods.logs("zk-single-0", &all).await?) }).await?);
+        }
+        report.times(&format!("100,000 log lines: {figure}, beside all of them from Kubernetes"), median(&mut ours), median(&mut theirs));
+    }
+    Ok(())
+}
+
+/// Milliseconds for a text of so many lines at least.
+async fn timed(least: usize, text: impl Future<Output = Outcome<String>>) -> Outcome<f64> {
+    let began = Instant::now();
+    let (text, ms) = (text.await?, began.elapsed().as_secs_f64() * 1e3);
+    if text.lines().count() < least { Err(Failure::from("the log is shorter than it was written")) } else { Ok(ms) }
+}

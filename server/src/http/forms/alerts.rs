@@ -1,0 +1,73 @@
+//! Forms of alerts. Each leads back to its page.
+
+use std::sync::Arc;
+
+use app::{
+    model::alert::{MuteForm, ThresholdForm},
+    routes,
+};
+use axum::{
+    Extension, Form,
+    extract::{Path, State},
+    response::Response,
+};
+
+use crate::{
+    context::OpContext,
+    http::access::{lead, lead_with},
+    service::Services,
+};
+
+/// Takes an alert on.
+pub async fn acknowledge(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+    lead(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts(""))
+}
+
+/// Mutes alerts.
+pub async fn mute(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<MuteForm>) -> Response {
+    let muted = async {
+        services.check_typed_scope(&cx, &form.scope)?;
+        services.mute_alerts(&cx, &form).await.map(drop)
+    };
+    let muted = muted.await;
+    let page = if muted.is_ok() { routes::alerts("") } else { routes::mute_again(&form) };
+    lead_with(muted, &cx, &page, &form.reason)
+}
+
+/// Ends a mute.
+pub async fn unmute(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+    lead(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts(""))
+}
+
+/// Sets a threshold.
+pub async fn set_threshold(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Form(form): Form<ThresholdForm>,
+) -> Response {
+    let set = async {
+        services.check_typed_scope(&cx, &form.scope)?;
+        services.set_threshold(&cx, &form).await.map(drop)
+    };
+    let set = set.await;
+    let kept = if set.is_ok() { ThresholdForm { scope: form.scope, ..ThresholdForm::default() } } else { form };
+    lead(set, &cx, &routes::alert_rules(&kept))
+}
+
+/// Removes one.
+pub async fn remove_threshold(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+) -> Response {
+    lead(services.remove_threshold(&cx, &id).await, &cx, &routes::alert_rules(&ThresholdForm::default()))
+}
+
+/// Sends a test; the list of deliveries says what became of it.
+pub async fn test_receiver(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(name): Path<String>,
+) -> Response {
+    lead(services.test_receiver(&cx, &name).await.map(drop), &cx, &routes::receivers())
+}

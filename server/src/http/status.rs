@@ -1,0 +1,66 @@
+//! Status pages, and the forms of their links.
+
+use std::sync::Arc;
+
+use app::{
+    model::{EnsembleName, status_link::StatusLinkForm},
+    routes,
+};
+use axum::{
+    Extension,
+    extract::{Path, Request, State},
+    http::StatusCode,
+    response::Response,
+};
+use serde::Deserialize;
+
+use super::{
+    AppState,
+    access::{lead, read, show},
+    problem,
+    trace::RequestId,
+    ui,
+};
+use crate::{context::OpContext, service::Services};
+
+#[derive(Default, Deserialize)]
+struct Link {
+    key: String,
+}
+
+/// The page, for anybody who has its link.
+pub async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
+    let Link { key } = routes::read(request.uri().query().unwrap_or_default());
+    let page = state.services.open_status(&key).await.map_err(|error| problem::log(error, &id));
+    let status = page.as_ref().err().and_then(|error| StatusCode::from_u16(error.status()).ok());
+    let mut response = ui::plain(request, page).await;
+    *response.status_mut() = status.unwrap_or_default();
+    response
+}
+
+/// Makes a link, and answers with the page that shows it.
+pub async fn create_link(
+    State(state): State<AppState>,
+    Extension(cx): Extension<OpContext>,
+    Path(name): Path<EnsembleName>,
+    request: Request,
+) -> Response {
+    let (parts, form) = match read::<StatusLinkForm>(request, &cx).await {
+        Ok(read) => read,
+        Err(answer) => return answer,
+    };
+    match state.services.create_status_link(&cx, &name, &form).await {
+        Ok((_, fresh)) => show(state, parts, fresh).await,
+        Err(error) => lead(Err(error), &cx, &routes::status_links(&name, &form)),
+    }
+}
+
+/// Ends one.
+pub async fn revoke_link(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,
+) -> Response {
+    let name = EnsembleName::new(cluster, namespace, name);
+    lead(services.revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
+}

@@ -1,0 +1,45 @@
+//! The numbers of each member. They are written as they are read: at 5,000 members a registry would hold 70,000 series between two scrapes.
+
+use std::{fmt::Write, sync::Arc};
+
+use app::model::{EnsembleName, EnsembleStatus, Timestamp, gauge::Gauge};
+
+/// The name of a gauge, and what it means.
+pub(super) fn named(gauge: Gauge) -> (String, &'static str) {
+    let (name, help) = match gauge {
+        Gauge::Serving => ("serving", "1 while it serves"),
+        Gauge::AnswerAge => ("answer_age_seconds", "Age of its last answer as a serving member"),
+        Gauge::Latency => ("latency_seconds", "Mean request time between two polls"),
+        Gauge::Outstanding => ("outstanding_requests", "Outstanding requests"),
+        Gauge::PendingSyncs => ("pending_syncs", "Pending syncs of the leader"),
+        Gauge::Lag => ("lag_transactions", "Transactions behind the leader"),
+        Gauge::Connections => ("connections", "Client connections"),
+        Gauge::ConnectionLimit => ("connection_limit_ratio", "Connections of the busiest address against maxClientCnxns"),
+        Gauge::FileDescriptors => ("file_descriptors_ratio", "Open file descriptors against their limit"),
+        Gauge::Heap => ("data_heap_ratio", "Data size against the heap"),
+        Gauge::Epoch => ("epoch_ratio", "Transaction IDs used of the leader's epoch"),
+        Gauge::Volume => ("volume_ratio", "Used part of its fullest volume"),
+        Gauge::Cpu => ("cpu_request_ratio", "CPU against the pod's request"),
+        Gauge::Memory => ("memory_request_ratio", "Working set against the pod's request"),
+        Gauge::VolumeLeft => ("volume_left_seconds", "Time until a growing volume is full"),
+        Gauge::CertificateLeft => ("certificate_left_seconds", "Time until a certificate in its last quarter expires"),
+        Gauge::ClockOffset => ("clock_offset_seconds", "Difference of its clock to Menagerie's"),
+    };
+    (format!("menagerie_member_{name}"), help)
+}
+
+/// Names of clusters and of Kubernetes' objects hold nothing that would have to be escaped.
+pub(super) fn write(text: &mut String, statuses: &[Arc<EnsembleStatus>], now: Timestamp) -> std::fmt::Result {
+    for gauge in Gauge::ALL {
+        let (metric, help) = named(gauge);
+        writeln!(text, "# HELP {metric} {help}.\n# TYPE {metric} gauge")?;
+        for status in statuses {
+            let EnsembleName { cluster, namespace, name } = &status.name;
+            for (pod, value) in status.members.iter().filter_map(|member| Some((&member.pod, gauge.read(member, now)?))) {
+                let value = gauge.unit().in_base(value);
+                writeln!(text, r#"{metric}{{cluster="{cluster}",namespace="{namespace}",ensemble="{name}",pod="{pod}"}} {value}"#)?;
+            }
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,40 @@
+//! Alerts for Alertmanager, which ends those that it does not hear of again.
+
+use app::model::{
+    alert::{Alert, DeliveryFault},
+    timestamp::MINUTE,
+};
+use reqwest::Url;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::{Value, json};
+
+use super::{Message, http};
+
+/// An alert stands for so long without being repeated: longer than Menagerie takes to restart.
+const STANDS: i64 = 10 * MINUTE;
+const PATH: &str = "/api/v2/alerts";
+
+pub(super) async fn send(message: &Message<'_>, mut url: Url, token: Option<SecretString>) -> Result<(), DeliveryFault> {
+    url.set_path(&format!("{}{PATH}", url.path().trim_end_matches('/').trim_end_matches(PATH)));
+    let test = json!({
+        "labels": { "alertname": "MenagerieTest", "severity": "info" },
+        "annotations": { "summary": message.words().alerts.test_message },
+        "startsAt": message.now.rfc3339(), "endsAt": message.now.plus_ms(2 * MINUTE).rfc3339(),
+    });
+    // Of one with the same labels the last counts, and what fires stands first in a message.
+    let alerts = message.alerts.iter().rev().map(|alert| told(message, alert));
+    let request = http::post(url, Value::from_iter(alerts.chain(message.alerts.is_empty().then_some(test))).to_string());
+    http::sent(token.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()))).await
+}
+
+fn told(message: &Message<'_>, alert: &Alert) -> Value {
+    let mut labels = json!({ "alertname": alert.rule.alert_name(), "severity": alert.rule.severity().key() });
+    for (label, value) in ["cluster", "namespace", "ensemble"].into_iter().zip(alert.on.parts().into_iter().flatten()) {
+        labels[label] = value.into();
+    }
+    json!({
+        "labels": labels, "generatorURL": message.link(alert),
+        "annotations": { "summary": message.line(alert), "description": message.text(alert) },
+        "startsAt": alert.since.rfc3339(), "endsAt": alert.resolved_at.unwrap_or(message.now.plus_ms(STANDS)).rfc3339(),
+    })
+}

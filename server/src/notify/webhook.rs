@@ -1,0 +1,38 @@
+//! JSON for programs, signed as Standard Webhooks are, so that their libraries verify it.
+
+use app::model::{
+    Timestamp,
+    alert::{Alert, DeliveryFault},
+};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use reqwest::Url;
+use ring::hmac;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::json;
+
+use super::{Message, http};
+
+pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString) -> Result<(), DeliveryFault> {
+    let told = |alert: &Alert| {
+        let [cluster, namespace, ensemble] = alert.on.parts();
+        json!({
+            "id": alert.id, "rule": alert.rule.key(), "severity": alert.rule.severity().key(),
+            "state": if alert.resolved_at.is_some() { "resolved" } else { "firing" },
+            "cluster": cluster, "namespace": namespace, "ensemble": ensemble,
+            "since": alert.since.rfc3339(), "resolvedAt": alert.resolved_at.map(Timestamp::rfc3339),
+            "title": message.line(alert), "text": message.text(alert), "url": message.link(alert),
+        })
+    };
+    let (id, seconds, alerts) = (message.id(), message.now.ms() / 1_000, message.alerts.iter().map(told).collect::<Vec<_>>());
+    let body = json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
+        .to_string();
+    let signature = signature(secret.expose_secret(), &format!("{id}.{seconds}.{body}")).ok_or(DeliveryFault::Misconfigured)?;
+    http::sent(http::post(url, body).header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature))
+        .await
+}
+
+/// A secret is its own bytes, or Base64 after `whsec_`.
+fn signature(secret: &str, signed: &str) -> Option<String> {
+    let key = secret.strip_prefix("whsec_").map_or_else(|| Ok(secret.into()), |encoded| STANDARD.decode(encoded)).ok()?;
+    Some(format!("v1,{}", STANDARD.encode(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &key), signed.as_bytes()))))
+}

@@ -1,0 +1,113 @@
+//! Alerts, and the messages that were sent of them.
+
+mod change;
+
+use app::model::{
+    Timestamp,
+    access::Scope,
+    alert::{Alert, Delivery},
+    timestamp::DAY,
+};
+pub use change::AlertChange;
+use serde_json::json;
+
+use super::{Result, Store, error::ask};
+
+const KEPT: i64 = 90 * DAY;
+/// Resolved alerts and deliveries that are listed.
+const LISTED: i64 = 50;
+
+impl Store {
+    /// Adds alerts, or brings them up to date. What has ended stays so, whatever a replica that was cut off still believes.
+    pub async fn keep_alerts(&self, alerts: &[Alert]) -> Result<()> {
+        let columns = |alert: &Alert| {
+            (
+                alert.id.clone(),
+                alert.on.to_string(),
+                alert.resolved_at.map(Timestamp::to_datetime),
+                alert.is_settled(),
+                json!(alert).to_string(),
+            )
+        };
+        let (ids, scopes, ends, settled, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = alerts.iter().map(columns).collect();
+        let rows = sqlx::query!(
+            "insert into alert as old (id, scope, resolved_at, is_settled, body)
+             select * from unnest($1::text[], $2::text[], $3::timestamptz[], $4::boolean[], $5::text[])
+             on conflict (id) do update set resolved_at = excluded.resolved_at, is_settled = excluded.is_settled, body = excluded.body
+             where not old.is_settled and (old.resolved_at is null or excluded.resolved_at is not null)",
+            &ids,
+            &scopes,
+            &ends as &[Option<time::OffsetDateTime>],
+            &settled,
+            &bodies,
+        );
+        ask("keep alerts", rows.execute(&self.pool)).await.map(drop)
+    }
+
+    /// Those that fire, or whose end somebody has yet to hear.
+    pub async fn unsettled_alerts(&self) -> Result<Vec<Alert>> {
+        let rows = sqlx::query!("select body, acknowledged_by from alert where not is_settled order by id");
+        Ok(ask("read alerts", rows.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .filter_map(|row| alert(&row.body, row.acknowledged_by))
+            .collect())
+    }
+
+    /// The last that ended within those scopes or around them, newest first.
+    pub async fn resolved_alerts(&self, scopes: &[Scope]) -> Result<Vec<Alert>> {
+        let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
+        let rows = sqlx::query!(
+            "select body, acknowledged_by from alert where resolved_at is not null and exists (
+               select from unnest($1::text[]) as own
+               where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
+             order by resolved_at desc limit $2",
+            &scopes,
+            LISTED,
+        );
+        Ok(ask("read resolved alerts", rows.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .filter_map(|row| alert(&row.body, row.acknowledged_by))
+            .collect())
+    }
+
+    /// Adds a try of a message.
+    pub async fn keep_delivery(&self, delivery: &Delivery) -> Result<()> {
+        let row = sqlx::query!(
+            "insert into alert_delivery as old (id, at, tries, body) values ($1, $2, $3, $4)
+             on conflict (id) do update set at = excluded.at, tries = greatest(old.tries, excluded.tries), body = excluded.body",
+            delivery.id,
+            delivery.at.to_datetime(),
+            i32::try_from(delivery.tries).unwrap_or(i32::MAX),
+            json!(delivery).to_string(),
+        );
+        ask("keep a delivery", row.execute(&self.pool)).await.map(drop)
+    }
+
+    /// The last messages, newest first.
+    pub async fn deliveries(&self) -> Result<Vec<Delivery>> {
+        let rows = sqlx::query!("select body, tries from alert_delivery order by at desc limit $1", LISTED);
+        let rows = ask("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
+        Ok(rows.filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..serde_json::from_str(&row.body).ok()? })).collect())
+    }
+
+    /// Deletes what ended long ago. That cannot be undone, so of two clocks the earlier one counts.
+    pub async fn age_alerts(&self, now: Timestamp) -> Result<()> {
+        let deleted = sqlx::query!(
+            "with old as (select least($1::timestamptz, now()) - $2::bigint * interval '1 ms' as at),
+               alerts as (delete from alert where resolved_at < (select at from old)),
+               deliveries as (delete from alert_delivery where at < (select at from old)),
+               mutes as (delete from alert_mute where ends_at < (select at from old))
+             delete from status_link where ends_at < (select at from old)",
+            now.to_datetime(),
+            KEPT,
+        );
+        ask("delete old alerts", deleted.execute(&self.pool)).await.map(drop)
+    }
+}
+
+/// Nothing for one of a rule that only another release knows.
+fn alert(body: &str, acknowledged_by: Option<String>) -> Option<Alert> {
+    Some(Alert { acknowledged_by, ..serde_json::from_str(body).ok()? })
+}

@@ -1,0 +1,77 @@
+//! What people do about alerts: each change in one transaction with its audit row.
+
+use app::model::{
+    Timestamp,
+    alert::{Mute, Threshold},
+};
+use serde::de::DeserializeOwned;
+use serde_json::json;
+
+use crate::store::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
+
+/// One change.
+#[derive(Clone, Copy, Debug)]
+pub enum AlertChange<'a> {
+    /// The actor takes the alert with that id on.
+    Acknowledge(&'a str),
+    /// Adds a mute.
+    Mute(&'a Mute),
+    /// Removes one.
+    Unmute(&'a str),
+    /// Adds a threshold, in place of one for the same rule, scope and labels.
+    SetThreshold(&'a Threshold),
+    /// Removes one.
+    RemoveThreshold(&'a str),
+    /// Only the record.
+    Test,
+}
+
+impl Store {
+    /// Does it and records it, or neither. Answers whether there was something to change.
+    pub async fn change_alerts(&self, change: AlertChange<'_>, intent: &AuditIntent) -> Result<bool> {
+        ask("change alerts", async {
+            let mut tx = self.begin().await?;
+            let query = match change {
+                AlertChange::Acknowledge(id) => {
+                    sqlx::query!("update alert set acknowledged_by = $2 where id = $1 and resolved_at is null", id, storable(&intent.actor, 100)).into()
+                }
+                AlertChange::Mute(mute) => {
+                    sqlx::query!("insert into alert_mute values ($1, $2, $3)", mute.id, mute.until.to_datetime(), json!(mute).to_string()).into()
+                }
+                AlertChange::Unmute(id) => sqlx::query!("delete from alert_mute where id = $1", id).into(),
+                AlertChange::SetThreshold(one) => Some(sqlx::query!(
+                    "insert into alert_threshold values ($1, sha256($2), $3) on conflict (target) do update set id = excluded.id, body = excluded.body",
+                    one.id,
+                    format!("{} {} {}", one.rule.key(), one.on, one.labels).into_bytes(),
+                    json!(one).to_string(),
+                )),
+                AlertChange::RemoveThreshold(id) => sqlx::query!("delete from alert_threshold where id = $1", id).into(),
+                AlertChange::Test => None,
+            };
+            if let Some(query) = query
+                && query.execute(&mut *tx).await?.rows_affected() == 0
+            {
+                return Ok(false);
+            }
+            append_done(&mut tx, intent).await?;
+            tx.commit().await.map(|()| true)
+        })
+        .await
+    }
+
+    /// Mutes that have not ended.
+    pub async fn mutes(&self, now: Timestamp) -> Result<Vec<Mute>> {
+        let rows = sqlx::query_scalar!("select body from alert_mute where ends_at > $1 order by ends_at", now.to_datetime());
+        ask("read mutes", rows.fetch_all(&self.pool)).await.map(known)
+    }
+
+    /// All thresholds, the oldest first.
+    pub async fn thresholds(&self) -> Result<Vec<Threshold>> {
+        ask("read thresholds", sqlx::query_scalar!("select body from alert_threshold order by id").fetch_all(&self.pool)).await.map(known)
+    }
+}
+
+/// Without those of rules that only another release knows.
+fn known<T: DeserializeOwned>(bodies: Vec<String>) -> Vec<T> {
+    bodies.iter().filter_map(|body| serde_json::from_str(body).ok()).collect()
+}

@@ -1,0 +1,81 @@
+//! Links to status pages, and what such a page needs of the past.
+
+use app::model::{EnsembleName, Health, Timestamp, Underway, access::Scope, status_link::StatusLink};
+
+use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
+
+impl Store {
+    /// Adds one and records it, or neither.
+    pub async fn add_status_link(&self, name: &EnsembleName, link: &StatusLink, hash: &[u8], intent: &AuditIntent) -> Result<()> {
+        ask("add a status link", async {
+            let mut tx = self.begin().await?;
+            let row = sqlx::query!(
+                "insert into status_link (id, ensemble, hash, name, created_by, ends_at) values ($1, $2, $3, $4, $5, $6)",
+                link.id,
+                name.to_string(),
+                hash,
+                storable(&link.name, 100),
+                storable(&link.by, 100),
+                link.until.to_datetime(),
+            );
+            row.execute(&mut *tx).await?;
+            append_done(&mut tx, intent).await?;
+            tx.commit().await
+        })
+        .await
+    }
+
+    /// Removes one and records it, or neither.
+    pub async fn remove_status_link(&self, id: &str, intent: &AuditIntent) -> Result<()> {
+        ask("remove a status link", async {
+            let mut tx = self.begin().await?;
+            sqlx::query!("delete from status_link where id = $1", id).execute(&mut *tx).await?;
+            append_done(&mut tx, intent).await?;
+            tx.commit().await
+        })
+        .await
+    }
+
+    /// Those of an ensemble that have not ended, newest first.
+    pub async fn status_links(&self, name: &EnsembleName, now: Timestamp) -> Result<Vec<StatusLink>> {
+        let rows = sqlx::query!(
+            "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2 order by id desc",
+            storable(&name.to_string(), 900),
+            now.to_datetime(),
+        );
+        let rows = ask("read status links", rows.fetch_all(&self.pool)).await?.into_iter();
+        Ok(rows.map(|row| StatusLink { id: row.id, name: row.name, by: row.created_by, until: row.ends_at.into() }).collect())
+    }
+
+    /// The ensemble that a secret leads to now.
+    pub async fn linked_ensemble(&self, hash: &[u8], now: Timestamp) -> Result<Option<EnsembleName>> {
+        let row = sqlx::query_scalar!("select ensemble from status_link where hash = $1 and ends_at > $2", hash, now.to_datetime());
+        let scope = ask("read a status link", row.fetch_optional(&self.pool)).await?.and_then(|name| name.parse().ok());
+        Ok(if let Some(Scope::Ensemble(name)) = scope { Some(name) } else { None })
+    }
+
+    /// Its verdicts from the last before a time on, the oldest first. They are cut out of the states, of which there may be 10,000.
+    pub async fn verdicts_since(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<(Timestamp, Health, Option<Underway>)>> {
+        let rows = sqlx::query!(
+            r#"select at, substring(body from '"health":("\w+")') as health, substring(body from '"underway":("\w+")') as underway from timeline
+               where ensemble = $1 and kind = 'state'
+                 and at >= coalesce((select max(at) from timeline where ensemble = $1 and kind = 'state' and at < $2), $2)
+               order by at"#,
+            name.to_string(),
+            from.to_datetime(),
+        );
+        let rows = ask("read verdicts", rows.fetch_all(&self.pool)).await?.into_iter();
+        let underway = |word: Option<String>| serde_json::from_str(&word?).ok();
+        Ok(rows.filter_map(|row| Some((row.at.into(), serde_json::from_str(&row.health?).ok()?, underway(row.underway)))).collect())
+    }
+
+    /// The days since then on which any of its numbers were recorded.
+    pub async fn recorded_days(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<Timestamp>> {
+        let days = sqlx::query_scalar!(
+            r#"select distinct date_trunc('day', starts_at, 'UTC') as "day!" from series where ensemble = $1 and starts_at >= $2"#,
+            name.to_string(),
+            from.to_datetime(),
+        );
+        Ok(ask("read the days that were recorded", days.fetch_all(&self.pool)).await?.into_iter().map(Into::into).collect())
+    }
+}

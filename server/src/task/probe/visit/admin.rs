@@ -1,0 +1,31 @@
+//! Questions to the AdminServer, on the connection that is kept.
+
+use std::time::Duration;
+
+use futures::future::BoxFuture;
+
+use super::Visiting;
+use crate::{cluster::MemberStream, zk::admin_server::AdminError};
+
+/// One command.
+type Question<T> = for<'a> fn(&'a mut dyn MemberStream, Duration) -> BoxFuture<'a, Result<T, AdminError>>;
+
+impl Visiting<'_> {
+    /// Only a connection whose answer was read whole is kept. One that the server has closed meanwhile says nothing about the server.
+    pub(super) async fn ask_admin<T>(&mut self, ask: Question<T>) -> Option<T> {
+        if let Some(mut kept) = self.visit.kept.take() {
+            match ask(&mut self.meter.again(&mut kept.stream), self.limit).await {
+                Ok(answer) => {
+                    self.visit.kept = Some(kept);
+                    return Some(answer);
+                }
+                Err(AdminError::Http(_)) => {}
+                Err(_) => return None,
+            }
+        }
+        let mut stream = self.open(self.visit.admin_port?).await.ok()?;
+        let answer = ask(&mut self.meter.on(&mut stream), self.limit).await.ok()?;
+        self.visit.kept = self.room.keep(stream);
+        Some(answer)
+    }
+}

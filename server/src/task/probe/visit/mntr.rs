@@ -1,0 +1,59 @@
+//! The long question: a member's figures, and who votes.
+
+use app::model::member::{Mntr, Seen, Source};
+use tokio::time::Instant;
+
+use super::Visiting;
+use crate::zk::{
+    admin_server,
+    four_letter::{self, AskError},
+};
+
+impl Visiting<'_> {
+    pub(super) async fn learn_mntr(&mut self) {
+        let (prober, asked_at) = (self.prober, Instant::now());
+        let mntr = self.ask_mntr().await;
+        prober.metrics.probe("mntr", mntr.is_some(), asked_at.elapsed());
+        let view = match self.tells_view() {
+            true => self.ask_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit))).await.flatten(),
+            false => None,
+        };
+        let (visit, now) = (&self.visit, prober.clock.now());
+        prober.present.note(&visit.name, &visit.place.pod, |memory| {
+            memory.belong_to(&visit.uid);
+            if let Some((value, from)) = mntr {
+                memory.told(Seen { value, at: now, from });
+            }
+        });
+        match view {
+            Some(view) => prober.present.told_view(&visit.name, view, now),
+            None if self.is_routine => {}
+            None => self.fold(),
+        }
+    }
+
+    fn tells_view(&self) -> bool {
+        self.visit.leads || self.prober.present.board.find(&self.visit.name).is_some_and(|row| row.status.leader.is_none())
+    }
+
+    async fn ask_mntr(&mut self) -> Option<(Mntr, Source)> {
+        let only_there = self.is_tls_only();
+        if only_there || self.is_quiet() {
+            let told = self.ask_monitor().await;
+            if told.is_some() || only_there {
+                return told;
+            }
+        }
+        let stream = self.open_client_port().await.ok()?;
+        match four_letter::mntr(stream, self.limit).await {
+            Ok(mntr) => mntr.map(|mntr| (mntr, Source::Mntr)),
+            Err(AskError::NotWhitelisted) => self.ask_monitor().await,
+            Err(_) => None,
+        }
+    }
+
+    async fn ask_monitor(&mut self) -> Option<(Mntr, Source)> {
+        let told = self.ask_admin(|stream, limit| Box::pin(admin_server::monitor(stream, limit))).await?;
+        told.map(|mntr| (mntr, Source::AdminServer))
+    }
+}

@@ -1,0 +1,46 @@
+//! A flat JSON object as the texts of its keys and values, borrowed from the answer: of the five hundred that `monitor` has, twenty are needed.
+
+use std::{borrow::Cow, fmt};
+
+use serde::{
+    Deserialize, Deserializer,
+    de::{MapAccess, Visitor},
+};
+use serde_json::value::RawValue;
+
+/// In the order of the answer.
+#[derive(Default)]
+pub(super) struct Pairs<'a>(Vec<(Key<'a>, &'a RawValue)>);
+
+/// Copied only where it has an escape.
+#[derive(Deserialize)]
+struct Key<'a>(#[serde(borrow)] Cow<'a, str>);
+
+impl<'a> Pairs<'a> {
+    /// Strings come without their quotes.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
+        let bare = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
+        self.0.iter().map(move |(key, value)| (&*key.0, bare(value)))
+    }
+}
+
+impl<'a> Deserialize<'a> for Pairs<'a> {
+    fn deserialize<D: Deserializer<'a>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self::default())
+    }
+}
+
+impl<'a> Visitor<'a> for Pairs<'a> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_map<M: MapAccess<'a>>(mut self, mut map: M) -> Result<Self, M::Error> {
+        while let Some(pair) = map.next_entry()? {
+            self.0.push(pair);
+        }
+        Ok(self)
+    }
+}

@@ -1,0 +1,109 @@
+//! What is told before it happens, of a real member and from a real Prometheus.
+
+use std::fmt::Write;
+
+use app::model::{
+    Health,
+    alert::Rule,
+    finding::Finding,
+    series::Metric,
+    timeline::TimelineQuery,
+    timestamp::{DAY, MINUTE},
+};
+use server::{clock::Clock, config::PrometheusConfig};
+
+use crate::support::{
+    authority::Authority,
+    ensemble::{Shape, TestEnsemble},
+    members::connector,
+    operations::{admin, serves, until},
+    panel::{TestPanel, config, test_cluster},
+    postgres::TestDatabase,
+    receivers::Tool,
+};
+
+const SETTINGS: &str = "maxClientCnxns=20\nserverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n\
+    ssl.keyStore.location=/conf/server.pem\nssl.trustStore.location=/conf/authority.pem\n";
+
+/// Three days of a volume of 10 GB that grows by 1 GB a day under the sawtooth of autopurge, and of a pod beside it. Another cluster has the same names.
+fn past(namespace: &str) -> String {
+    type Value<'a> = &'a dyn Fn(i64) -> f64;
+    const POINTS: i64 = 3 * DAY / (2 * MINUTE);
+    let used = |point: i64| 5e9 + point as f64 * 1e9 / 720.0 + (point % 30) as f64 * 1e6;
+    let (claim, pod) = (r#"persistentvolumeclaim="data-zk-0""#, r#"pod="zk-0",container="zookeeper""#);
+    let series: [(&str, String, Value<'_>); 10] = [
+        ("kubelet_volume_stats_used_bytes", claim.into(), &used),
+        ("kubelet_volume_stats_available_bytes", claim.into(), &|point| 1e10 - used(point)),
+        ("kubelet_volume_stats_capacity_bytes", claim.into(), &|_| 1e10),
+        ("container_cpu_usage_seconds_total", pod.into(), &|point| point as f64 * 30.0),
+        ("container_memory_working_set_bytes", pod.into(), &|_| 750.0),
+        ("kube_pod_container_resource_requests", format!(r#"{pod},resource="cpu""#), &|_| 0.5),
+        ("kube_pod_container_resource_requests", format!(r#"{pod},resource="memory""#), &|_| 1_000.0),
+        ("zk_znode_count", pod.into(), &|point| if point == 100 { 777.0 } else { 5.0 }),
+        ("fsynctime_sum", pod.into(), &|point| point as f64 * 40.0),
+        ("fsynctime_count", pod.into(), &|point| point as f64 * 10.0),
+    ];
+    // The last samples lie ahead, so that there are some to take a rate of however long the test takes.
+    let (first, mut text) = (Clock.now().plus_ms(-3 * DAY).ms() / 1_000, String::new());
+    for (name, labels, value) in series {
+        for (cluster, times) in [("test", 1.0), ("other", if name.contains("capacity") { 1.0 } else { 9.0 })] {
+            for point in 0..POINTS + 10 {
+                writeln!(
+                    text,
+                    r#"{name}{{cluster="{cluster}",namespace="{namespace}",{labels}}} {} {}"#,
+                    value(point) * times,
+                    first + point * 120
+                )
+                .unwrap();
+            }
+        }
+    }
+    text
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_recorded() {
+    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
+    let shape = Shape { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..Shape::default() };
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &shape).await;
+    let prometheus = Tool::prometheus(&past(&ensemble.namespace)).await;
+    let mut config = config(&database.url(), vec![ensemble.cluster()]);
+    config.probe.survey_interval_s = 3;
+    let (url, matchers) = (prometheus.url.clone().into(), r#"cluster="test""#.into());
+    config.prometheus = vec![PrometheusConfig { cluster: "test".into(), url, matchers, token_file: None }];
+    let panel = TestPanel::start(config).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    serves(services, &name).await;
+    let (address, mut clients) = (ensemble.client_address().await, Vec::new());
+    until("one address has 17 sessions", 120, async || {
+        clients.extend(connector().connect(&address).await);
+        clients.len() == 17
+    })
+    .await;
+
+    let status = || services.status_of(&name).unwrap();
+    let has = |wanted: fn(&Finding) -> bool| status().findings.iter().any(wanted);
+    let crowded = |finding: &Finding| matches!(finding, Finding::ConnectionsNearLimit { connections: 17.., limit: 20, .. });
+    let fills = |finding: &Finding| matches!(finding, Finding::VolumeFills { days: 2, per_day_mb: 950..=1_050, .. });
+    until("both are found", 240, async || has(crowded) && has(fills) && status().health == Health::Serves).await;
+    until("its certificate is read", 120, async || status().members[0].survey.certificate.is_some()).await;
+    let survey = status().members[0].survey;
+    assert_eq!(survey.certificate.map(|one| one.until.ms() - one.from.ms()), Some(30 * DAY));
+    assert_eq!((survey.clock_offset_s, survey.usage.cpu, survey.usage.memory), (Some(0), Some(0.5), Some(0.75)));
+    assert!(survey.usage.volume.is_some_and(|used| (0.79..0.81).contains(&used)), "{survey:?}");
+
+    let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
+    until("Prometheus answers in time", 120, async || {
+        let page = services.open_timeline(&admin(), &name, &week).await.unwrap();
+        let (znodes, fsync) = (page.series.peaks(Metric::Znodes), page.series.peaks(Metric::Fsync));
+        let spike = page.series.point(Clock.now().plus_ms(-3 * DAY + 200 * MINUTE)).unwrap();
+        assert!(page.lacks_prometheus || (znodes[spike - 1..=spike].contains(&Some(777)) && znodes[50].is_none()), "{znodes:?}");
+        assert!(page.lacks_prometheus || matches!(fsync[150], Some(40 | 41)), "{fsync:?}");
+        !page.lacks_prometheus
+    })
+    .await;
+    assert_eq!(prometheus.get("/api/v1/rules").await["data"]["groups"][0]["rules"].as_array().unwrap().len(), Rule::ALL.len());
+    drop(prometheus);
+    assert!(services.open_timeline(&admin(), &name, &week).await.unwrap().lacks_prometheus);
+}

@@ -1,0 +1,140 @@
+//! Who hears of alerts, all on loopback: a webhook that keeps what it is sent, and the real Alertmanager, mail server and Prometheus.
+
+use std::{
+    net::SocketAddr,
+    process::{Child, Stdio},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicU16, Ordering},
+    },
+};
+
+use axum::{
+    Router,
+    http::{HeaderMap, StatusCode},
+    routing::post,
+};
+use serde_json::Value;
+use server::config::{ReceiverConfig, ReceiverKind};
+use tempfile::TempDir;
+use tokio::{net::TcpListener, task::JoinHandle};
+
+use super::{node, operations::until, process::free};
+
+pub const SECRET: &str = "what only the receiver knows";
+
+/// A receiver of that kind at an address.
+pub fn receiver(name: &str, kind: ReceiverKind, url: &str) -> ReceiverConfig {
+    ReceiverConfig { name: name.into(), kind, url: Some(url.into()), secret: Some(SECRET.into()), ..ReceiverConfig::default() }
+}
+
+/// A webhook.
+pub struct Hook {
+    pub url: String,
+    /// What it answers.
+    pub status: Arc<AtomicU16>,
+    heard: Arc<Mutex<Vec<(HeaderMap, String)>>>,
+    serving: JoinHandle<()>,
+}
+
+impl Hook {
+    pub async fn answering(status: u16) -> Self {
+        let (status, heard) = (Arc::new(AtomicU16::new(status)), Arc::<Mutex<Vec<_>>>::default());
+        let (answer, kept) = (status.clone(), heard.clone());
+        let hear = async move |headers: HeaderMap, body: String| {
+            kept.lock().unwrap().push((headers, body));
+            StatusCode::from_u16(answer.load(Ordering::SeqCst)).unwrap()
+        };
+        let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
+        let url = format!("http://{}/hooks/hunter2", listener.local_addr().unwrap());
+        let serving = tokio::spawn(async { axum::serve(listener, Router::new().route("/hooks/hunter2", post(hear))).await.unwrap() });
+        Self { url, status, heard, serving }
+    }
+
+    /// Every request so far.
+    pub fn heard(&self) -> Vec<(HeaderMap, String)> {
+        self.heard.lock().unwrap().clone()
+    }
+
+    /// The alerts in all of them.
+    pub fn alerts(&self) -> Vec<Value> {
+        self.heard()
+            .iter()
+            .flat_map(|(_, body)| serde_json::from_str::<Value>(body).unwrap()["alerts"].as_array().unwrap().clone())
+            .collect()
+    }
+
+    /// Their states, one after the other.
+    pub fn states(&self) -> Vec<String> {
+        self.alerts().iter().map(|alert| alert["state"].as_str().unwrap().to_owned()).collect()
+    }
+}
+
+impl Drop for Hook {
+    fn drop(&mut self) {
+        self.serving.abort();
+    }
+}
+
+/// A real program with an HTTP API, which ends when this is dropped.
+pub struct Tool {
+    pub url: String,
+    child: Child,
+    _files: TempDir,
+}
+
+impl Tool {
+    pub async fn alertmanager() -> Self {
+        let (files, at) = (tempfile::tempdir().unwrap(), free());
+        std::fs::write(files.path().join("alertmanager.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n").unwrap();
+        let flags =
+            ["--config.file=alertmanager.yml", "--storage.path=data", "--cluster.listen-address=", &format!("--web.listen-address={at}")];
+        Self::start("alertmanager", &flags, files, at, "/-/ready").await
+    }
+
+    /// It takes mail at that address from `menagerie` with the secret.
+    pub async fn mailpit(smtp: SocketAddr) -> Self {
+        let (files, at) = (tempfile::tempdir().unwrap(), free());
+        std::fs::write(files.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
+        let (http, smtp) = (format!("--listen={at}"), format!("--smtp={smtp}"));
+        let flags =
+            [&http, &smtp, "--smtp-auth-file=users", "--smtp-auth-allow-insecure", "--smtp-disable-rdns", "--disable-version-check"];
+        Self::start("mailpit", &flags, files, at, "/readyz").await
+    }
+
+    /// With these samples in OpenMetrics as its past, and with the chart's rules.
+    pub async fn prometheus(samples: &str) -> Self {
+        let (files, at) = (tempfile::tempdir().unwrap(), free());
+        let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/chart/files/rules.yaml");
+        std::fs::write(files.path().join("prometheus.yml"), format!("rule_files: [{rules:?}]\n")).unwrap();
+        std::fs::write(files.path().join("past"), format!("{samples}# EOF\n")).unwrap();
+        let fill = ["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=720h", "past", "data"];
+        let filled = node::script("promtool").args(fill).current_dir(files.path()).output().unwrap();
+        assert!(filled.status.success(), "{filled:?}");
+        let flags = [
+            "--config.file=prometheus.yml",
+            "--storage.tsdb.path=data",
+            "--query.lookback-delta=1h",
+            &format!("--web.listen-address={at}"),
+        ];
+        Self::start("prometheus", &flags, files, at, "/-/ready").await
+    }
+
+    async fn start(name: &str, flags: &[&str], files: TempDir, at: SocketAddr, ready: &str) -> Self {
+        let child = node::script(name).args(flags).current_dir(files.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+        let this = Self { url: format!("http://{at}"), child, _files: files };
+        until(name, 120, async || reqwest::get(format!("{}{ready}", this.url)).await.is_ok_and(|answer| answer.status() == 200)).await;
+        this
+    }
+
+    pub async fn get(&self, path: &str) -> Value {
+        reqwest::get(format!("{}{path}", self.url)).await.unwrap().json().await.unwrap()
+    }
+}
+
+impl Drop for Tool {
+    fn drop(&mut self) {
+        drop(self.child.kill());
+        drop(self.child.wait());
+    }
+}

@@ -1,0 +1,48 @@
+//! The charts of an incident, as the server draws them for a browser without scripts.
+
+use app::model::{
+    EnsembleName, Timestamp,
+    series::{Metric, Series},
+    timestamp::{DAY, HOUR, MINUTE},
+};
+use regex::Regex;
+use server::store::PackedSeries;
+
+use crate::support::panel::{known, signed_in};
+
+const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
+
+/// The leader is down from the 20th minute to the 25th, requests pile up at the new one, and from the 40th to the 45th nobody looks.
+fn incident() -> Series {
+    let mut series = Series::new(NOON, HOUR, MINUTE);
+    for (minute, myid) in (0..60).filter(|minute| !(40..45).contains(minute)).flat_map(|minute| [1, 2, 3].map(|myid| (minute, myid))) {
+        let (at, is_bad) = (series.at(minute), (20..25).contains(&minute));
+        let leads = myid == if minute < 20 { 1 } else { 2 };
+        if is_bad && myid == 1 {
+            series.note(Metric::Role, myid, at, 7);
+            continue;
+        }
+        series.note(Metric::Role, myid, at, 1 + u32::from(leads));
+        series.note(Metric::Latency, myid, at, if is_bad && leads { 420 } else { 10 * u32::from(myid) });
+        series.note(Metric::Bytes, myid, at, 2_000 + minute as u32 / 15 * 500);
+    }
+    series
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn roles_peaks_gaps_and_yesterday_are_drawn_as_they_were() {
+    let (panel, database) = signed_in().await;
+    let address = known(&panel).await;
+    let name = EnsembleName::new("test", address.split('/').nth(3).unwrap(), "zk");
+    let mut yesterday = Series::new(NOON.plus_ms(-DAY), HOUR, HOUR);
+    yesterday.note(Metric::Latency, 1, yesterday.from, 50);
+    database.store.keep_series(&[incident(), yesterday].map(|series| (name.clone(), PackedSeries::of(&series).unwrap()))).await.unwrap();
+
+    let page = panel.get(&format!("{address}/timeline?range=1h&at={}", NOON.plus_ms(30 * MINUTE).rfc3339())).await.text().await.unwrap();
+    let parts =
+        Regex::new(r#"(?s)<figcaption>.*?</figcaption>|<svg role="img".*?</svg>|<(span|div) class="axis">.*?</(span|div)>(</div>)?"#)
+            .unwrap();
+    let marks = Regex::new("<!(--[^>]*)?>").unwrap();
+    let drawn: Vec<_> = parts.find_iter(&page).map(|part| marks.replace_all(part.as_str(), "").replace("<path", "\n  <path")).collect();
+    insta::assert_snapshot!(drawn.join("\n"));
+}
