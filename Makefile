@@ -1,7 +1,7 @@
 # The commands of this project. Each says what it is doing; all can be interrupted and run again.
 .DEFAULT_GOAL := help
 LOCAL := deploy/local
-.PHONY: help demo demo-down test e2e clients fuzz check fmt lint image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
+.PHONY: help demo demo-down test test-all e2e clients fuzz check fmt lint image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -12,8 +12,11 @@ demo: ## two local clusters with living ensembles, and the panel on http://127.0
 demo-down: ## takes the demo away again, whole
 	@$(LOCAL)/demo.sh down
 
-test: ## everything: format, lint, units, Postgres, cluster and browser, on nodes of its own
+test: ## format, lint, units, Postgres, cluster and browser, on nodes of its own
 	@$(LOCAL)/test.sh
+
+test-all: ## the same with the long scenarios: before a release, and after a change to the engine, a driver, the chart or alerts
+	@$(LOCAL)/test.sh all
 
 e2e: ## the browser tests against a running demo
 	@$(LOCAL)/e2e.sh

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# binaries.sh PART...: kubernetes, etcd and coredns make a node; helm, dex (OpenID Connect) and minio (S3) are for tests. Built from their Go modules into the
-# cache, unless they can be had ready: with DOWNLOAD=yes from where the projects publish them, else Kubernetes from conda-forge where micromamba is installed.
-# Each program is built under a temporary name and renamed when complete, so an interrupted run goes on where it stopped.
+# binaries.sh PART...: kubernetes, etcd and coredns make a node; helm, dex (OpenID Connect), minio (S3), monitoring and nginx are for tests. Those that no
+# package has are built from their Go modules into the cache, unless they can be had ready: with DOWNLOAD=yes from where the projects publish them, else Kubernetes from
+# conda-forge where micromamba is installed. Each program is built under a temporary name and renamed when complete, so an interrupted run goes on where it stopped.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-need go "Install Go 1.26 or newer: https://go.dev/dl"
+[ "$*" = nginx ] || need go "Install Go 1.26 or newer: https://go.dev/dl"
 mkdir -p "$NODE_BIN"
 # The compiler's memory is cheap and its time is not; debug information would be stripped again. Both together take an eighth off.
 export CGO_ENABLED=0 GOFLAGS='-buildvcs=false -gcflags=all=-dwarf=false' GOGC=400
@@ -44,15 +44,7 @@ coredns() {
   compile coredns .
 }
 
-# As its own Makefile does it, `helm template` without a cluster takes the charts for this version of Kubernetes.
-helm() {
-  built "helm-$HELM_VERSION" && return
-  printf 'module local/helm\n\ngo 1.26.0\n\nrequire helm.sh/helm/v3 v%s\n' "$HELM_VERSION" >go.mod
-  imports helm.sh/helm/v3/cmd/helm
-  go mod tidy
-  local kubernetes=helm.sh/helm/v3/pkg/chartutil
-  compile "helm-$HELM_VERSION" helm.sh/helm/v3/cmd/helm "-X $kubernetes.k8sVersionMajor=1 -X $kubernetes.k8sVersionMinor=$(cut -d. -f2 <<<"$KUBERNETES_VERSION")"
-}
+helm() { one_from_conda helm kubernetes-helm "$HELM_VERSION"; }
 
 # Its module asks for a newer compiler than it needs, so a copy that does not is built. It is the provider by which the company's sign-in is tried.
 dex() {
@@ -67,18 +59,48 @@ dex() {
 }
 
 # The store that backups are tried on. It is never compiled: that would take as long as Kubernetes.
-minio() {
-  built "minio-$MINIO_VERSION" && return
-  need micromamba "The tests take MinIO from conda-forge: https://mamba.readthedocs.io"
-  from_conda "minio-server=$MINIO_VERSION"
-  mv minio "minio-$MINIO_VERSION"
-  keep "minio-$MINIO_VERSION"
+minio() { one_from_conda minio minio-server "$MINIO_VERSION"; }
+
+# What alerts are tried with: Mailpit, and Debian's Prometheus and Alertmanager.
+monitoring() {
+  [ -d "$MONITORING" ] && return
+  need micromamba "The tests take Mailpit from conda-forge: https://mamba.readthedocs.io"
+  rm -rf "$MONITORING.part"
+  mkdir -p "$TOOLS"
+  from_debian "$MONITORING.part" prometheus prometheus-alertmanager
+  from_conda "mailpit=$MAILPIT_VERSION"
+  install mailpit "$MONITORING.part/usr/bin/"
+  mv "$MONITORING.part" "$MONITORING"
+}
+
+# The proxy that a sub-path is tried behind.
+nginx() {
+  built nginx && return
+  from_debian . nginx
+  cd usr/sbin
+  keep nginx
+}
+
+# from_debian FOLDER PACKAGE...: unpacked there and not installed, which would start them as services.
+from_debian() {
+  local package
+  apt-get download "${@:2}" || { apt-get update && apt-get download "${@:2}"; }
+  for package in *.deb; do dpkg-deb -x "$package" "$1"; done
 }
 
 # from_conda PACKAGE...: goes into the folder of their programs.
 from_conda() {
   micromamba create --quiet --yes --prefix "$PWD/conda" --override-channels --channel conda-forge --no-deps "$@"
   cd conda/bin
+}
+
+# one_from_conda PROGRAM PACKAGE VERSION: kept with the version in its name.
+one_from_conda() {
+  built "$1-$3" && return
+  need micromamba "The tests take $1 from conda-forge: https://mamba.readthedocs.io"
+  from_conda "$2=$3"
+  mv "$1" "$1-$3"
+  keep "$1-$3"
 }
 
 # Where they publish; a mirror with the same folders can stand in.

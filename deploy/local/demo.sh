@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # demo.sh up|settled|down: two local clusters with living ensembles, and the panel that shows them. With KUBECONFIG set: those clusters, and no node.
-# `up` ends while the operators begin to make their ensembles; `settled` waits until these serve, too.
+# `up` ends when people can sign in. The page's scripts, at a first run, and the operators with their ensembles follow; `settled` waits for them.
 # MENAGERIE_PROFILE=release builds as for a release. MENAGERIE_DEMO names another run beside the first (the browser tests do so), which then
 # needs a MENAGERIE_LISTEN and a MENAGERIE_INDEX (of the first of its two nodes) of its own.
 set -euo pipefail
@@ -22,8 +22,12 @@ up() {
   trap 'echo; echo "Interrupted. make demo goes on where this stopped; make demo-down takes away what is there."; exit 130' INT TERM
   local began=$EPOCHREALTIME
   if [ -z "${KUBECONFIG:-}" ]; then ready_for_node; else ready_for_panel; fi
-  ready_for_page
-  step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
+  if scripts || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
+    ready_for_page
+    step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
+  else
+    step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" --workspace --exclude frontend --bin menagerie --bin menagerie-clients
+  fi
   if [ -z "${KUBECONFIG:-}" ]; then
     joined node
     step "Kubernetes: clusters alpha and beta" clusters
@@ -32,10 +36,10 @@ up() {
     step "Clients: trees and sessions" clients
     step "One volume filled, on purpose" fill_volume
     joined panel-and-people
-    operators || start operators "$LOCAL/demo.sh" made_by_operators
   else
     panel_parts
   fi
+  whole || start rest "$LOCAL/demo.sh" rest
   printf '%-58s %7.1f s\n' "Everything" "$(seconds_since "$began")"
   farewell
 }
@@ -55,13 +59,23 @@ panel_parts() {
   step "People: three, with different roles" people
 }
 
-# operators: whether what they make has been made. It takes a minute that nobody has to wait for: the panel shows how it comes.
-operators() { [ -f "$RUN/operators.done" ]; }
-settled() {
-  until_ok 240 ended
-  operators || { tail -n 20 "$RUN/operators.log" >&2; return 1; }
+# rest: what nobody has to wait for. Pages work without their scripts, and the panel shows how the operators' ensembles come.
+rest() {
+  if ! scripts; then
+    "$LOCAL/wasm.sh"
+    "$LOCAL/build.sh" dev
+    panel
+  fi
+  operators || made_by_operators
 }
-ended() { ! runs operators; }
+scripts() { [ -f "$SITE/.made-from" ]; }
+operators() { [ -n "${KUBECONFIG:-}" ] || [ -f "$RUN/operators.done" ]; }
+whole() { scripts && operators; }
+settled() {
+  until_ok 1200 ended
+  whole || { tail -n 20 "$RUN/rest.log" >&2; return 1; }
+}
+ended() { ! runs rest; }
 
 database() {
   "$LOCAL/postgres.sh" up "$DEMO"
@@ -82,12 +96,12 @@ configuration() {
   cat <<T
 listen = "$LISTEN"
 database_url = "$("$LOCAL/postgres.sh" url "$DEMO" menagerie)"
-site_root = "$SITE"
 first_admin = { name = "admin", password_file = "$RUN/password" }
 session = { secure_cookie = false } # plain HTTP on loopback
 log = { format = "text" }
 T
   local name file context
+  if scripts; then printf 'site_root = "%s"\n' "$SITE"; fi
   if [ -z "${KUBECONFIG:-}" ]; then
     # Only of its own clusters: nobody's real data is copied unasked.
     printf 'backup = { folder = "%s" }\n' "$RUN/backups"
@@ -120,6 +134,7 @@ farewell() {
   printf '\n  http://%s\n\n  Sign in as admin with the password %s   (also in .local/%s/password)\n' "$LISTEN" "$(cat "$RUN/password")" "$DEMO"
   printf '  or as one of these (also in .local/%s/people):\n' "$DEMO"
   while IFS=$'\t' read -r name role scope password; do printf '    %-4s %-9s on %-13s password %s\n' "$name" "$role" "$scope" "$password"; done <"$RUN/people"
+  scripts || printf '\n  The scripts of the page are still being built. For some minutes, load a page again to see what has changed.\n'
   if [ -n "${KUBECONFIG:-}" ]; then return; fi
   cat <<T
 
@@ -128,14 +143,14 @@ farewell() {
   2. Look at orders / zk-orders while you run   deploy/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
   3. Create an ensemble, restart it (followers one by one, the leader last) and scale it from 3 to 5: each begins with a plan.
 
-  Three more ensembles are being made by operators just now, events / zk-events, metrics / zk-metrics and ledger / zk-ledger: watch them come.
+  Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.
 
   make demo-down takes everything away again.
 T
 }
 
 down() {
-  stop operators
+  stop rest
   stop panel
   stop clients
   "$LOCAL/stand-in/saola.sh" down "$(node_of beta)"
@@ -146,6 +161,6 @@ down() {
 }
 
 case ${1:-} in
-  up | settled | made_by_operators | down) "$1" ;;
+  up | settled | rest | down) "$1" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

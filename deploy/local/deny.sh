@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # deny.sh: licences, sources and bans of all dependencies (deny.toml). Advisories are not asked for: their database lives outside the package registries.
 # The answer follows from the manifests, the lock file and deny.toml alone. Those it last passed for stand in deny.checked as a digest, so that a fresh
-# machine compiles cargo-deny only when one of them has changed.
+# machine installs cargo-deny only when one of them has changed.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 cd "$REPO"

@@ -12,5 +12,11 @@ export MENAGERIE_URL MENAGERIE_PASSWORD MENAGERIE_NODE_SH=$LOCAL/node.sh MENAGER
 MENAGERIE_PASSWORD=$(cat "$RUN/password")
 MENAGERIE_URL=http://$(sed -n 's/^listen = "\(.*\)"/\1/p' "$RUN/menagerie.toml")
 MENAGERIE_NODE_ALPHA=$(node_of alpha) MENAGERIE_NODE_BETA=$(node_of beta)
+# And what a second replica behind a proxy is made of.
+export MENAGERIE_PROGRAM MENAGERIE_CONFIG=$RUN/menagerie.toml MENAGERIE_NGINX=$NODE_BIN/nginx
+MENAGERIE_PROGRAM=$(binary menagerie)
+"$LOCAL/packages.sh" tests
+"$LOCAL/binaries.sh" nginx
+"$LOCAL/tools.sh" npm
 cd "$REPO/end2end"
 exec node_modules/.bin/playwright test "$@"

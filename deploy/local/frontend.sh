@@ -38,7 +38,8 @@ shrink() {
 
 cd "$REPO"
 cargo build --workspace --exclude frontend --bin menagerie-bindgen
-RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown "${flags[@]}"
+# Its compiler may be another than the one that clippy belongs to.
+RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown "${flags[@]}"
 
 made_from=$(find "$wasm" style -type f -exec sha256sum {} + | sort | sha256sum)
 [ "$(cat "$SITE/.made-from" 2>/dev/null)" = "$made_from" ] && exit 0

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# images.sh: one OCI archive in the cache with real ZooKeeper servers (Apache's jars by Maven, a small JRE by jlink), the pravega operator and the
+# images.sh: one OCI archive in the cache with real ZooKeeper servers (Apache's jars by Maven, a small JRE by jlink) and the
 # pause image. The layout is the official image's (docker.io/library/zookeeper), so one bundle runs on both. Needs no registry and no Docker.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -43,7 +43,7 @@ server() {
 # The variables and their defaults are the official image's; only the heap is smaller. Every java starts with little work.
 environment() {
   echo "PATH=/opt/java/openjdk/bin:/usr/local/bin:/usr/bin:/bin:$(home "$1")/bin JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8 ZK_SERVER_HEAP=128 \
-     JDK_JAVA_OPTIONS=-Xss512k\ -XX:+UseSerialGC\ -XX:TieredStopAtLevel=1\ -XX:SharedArchiveFile=$(home "$1")/classes.jsa \
+     JDK_JAVA_OPTIONS=-Xss512k\ -XX:+UseSerialGC\ -XX:TieredStopAtLevel=1\ -XX:CompileThresholdScaling=10\ -XX:SharedArchiveFile=$(home "$1")/classes.jsa \
      ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_DATA_LOG_DIR=/datalog ZOO_LOG_DIR=/logs ZOOCFGDIR=/conf \
      ZOO_TICK_TIME=2000 ZOO_INIT_LIMIT=5 ZOO_SYNC_LIMIT=2 ZOO_AUTOPURGE_PURGEINTERVAL=0 ZOO_AUTOPURGE_SNAPRETAINCOUNT=3 \
      ZOO_MAX_CLIENT_CNXNS=60 ZOO_STANDALONE_ENABLED=true ZOO_ADMINSERVER_ENABLED=true"
@@ -69,14 +69,6 @@ contract() {
   javac --release 17 -cp "$work/zookeeper-${ZOOKEEPER_VERSIONS##* }$(home "${ZOOKEEPER_VERSIONS##* }")/lib/*" -d "$root/opt/membership" "$LOCAL/images/pravega/Membership.java"
 }
 
-# operator NAME...: the operator's program alone, under each name.
-operator() {
-  local name
-  mkdir -p "$work/operator/bin"
-  cp "$OPERATORS/zookeeper-operator" "$work/operator/bin/"
-  for name in "$@"; do image "$name" '' '"zookeeper-operator"' / "PATH=/bin" "$work/operator"; done
-}
-
 base "$work/base"
 for version in $ZOOKEEPER_VERSIONS; do official "$version"; done
 
@@ -84,7 +76,6 @@ contract
 for version in $ZOOKEEPER_VERSIONS; do for_operator "docker.io/local/pravega-zookeeper:$version" "$version"; done
 # The names that the platform's package makes of a registry and a project.
 for pair in $PACKAGE_TAGS; do for_operator "saola.local/middleware/zookeeper:${pair%=*}" "${pair#*=}"; done
-operator "docker.io/local/zookeeper-operator:$PRAVEGA_OPERATOR_VERSION" saola.local/middleware/zookeeper-operator:v1.3.0
 
 mkdir "$work/pause"
 gcc -static -Os -s -o "$work/pause/pause" "$LOCAL/images/pause.c"

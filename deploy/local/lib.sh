@@ -8,8 +8,9 @@ REPO=$(cd "$LOCAL/../.." && pwd)
 MENAGERIE_CACHE=${MENAGERIE_CACHE:-$HOME/.cache/menagerie}
 NODE_BIN=$MENAGERIE_CACHE/node-k$KUBERNETES_VERSION-e$ETCD_VERSION-d$COREDNS_VERSION
 OPERATORS=$MENAGERIE_CACHE/operators-p$PRAVEGA_OPERATOR_VERSION
-IMAGES=$MENAGERIE_CACHE/images-$({ echo "$ZOOKEEPER_VERSIONS $PRAVEGA_OPERATOR_VERSION $PACKAGE_TAGS"; find "$LOCAL/images.sh" "$LOCAL/images" -type f | sort | xargs cat; } | sha256sum | cut -c1-12).tar
+IMAGES=$MENAGERIE_CACHE/images-$({ echo "$ZOOKEEPER_VERSIONS $PACKAGE_TAGS"; find "$LOCAL/images.sh" "$LOCAL/images" -type f | sort | xargs cat; } | sha256sum | cut -c1-12).tar
 TOOLS=$MENAGERIE_CACHE/tools
+MONITORING=$TOOLS/monitoring-m$MAILPIT_VERSION
 PYTHON_TOOLS=$TOOLS/python-$(sha256sum <"$REPO/end2end/clients/requirements.txt" | cut -c1-12)
 WASM_RUSTC=$MENAGERIE_CACHE/wasm-rustc # a file that names the compiler for the page
 

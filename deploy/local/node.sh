@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # node.sh up NAME INDEX | down NAME | in NAME COMMAND... | kubectl NAME ARGUMENTS... | helm NAME ARGUMENTS... | kubeconfig NAME [panel] | older-apiserver NAME
+#   | dex, minio, prometheus, promtool, alertmanager or mailpit NAME ARGUMENTS...
 # A real Kubernetes node without Docker: mount, network, host name and PID namespaces with the API server, controllers, kubelet and pods inside.
 # Killing its PID 1 ends all of it. INDEX (1 to 99) gives it addresses on this machine: node and API server 10.89.INDEX.1, pods 10.(100+INDEX).0.0/16,
 # services 10.(200+INDEX%50).0.0/16; the host reaches all three, and nothing inside can leave the machine.
@@ -72,6 +73,9 @@ case $verb in
   helm) exec "$NODE_BIN/helm-$HELM_VERSION" --kubeconfig "$dir/kubeconfig" "$@" ;;
   dex) exec "$NODE_BIN/dex-$DEX_VERSION" "$@" ;;
   minio) exec "$NODE_BIN/minio-$MINIO_VERSION" "$@" ;;
+  prometheus | promtool | mailpit) exec "$MONITORING/usr/bin/$verb" "$@" ;;
+  # It finds its templates only where Debian would have installed them.
+  alertmanager) exec unshare --mount sh -ec 'mount --bind "$0/usr/share" /usr/share; exec "$0/usr/bin/prometheus-alertmanager" "$@"' "$MONITORING" "$@" ;;
   kubeconfig) echo "$dir/${1:+$1.}kubeconfig" ;;
   older-apiserver)
     addresses "$(cat "$dir/index")"

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# operators.sh: the pravega ZooKeeper operator, built from its Go module into the cache, with the CRD that lies in the module's own folder.
-# The program is built under a temporary name and renamed when complete, so an interrupted run begins again and a complete one is not repeated.
+# operators.sh [NODE]: the image of the pravega ZooKeeper operator, built from its Go module into the cache, with the CRD that lies in the module's own
+# folder; and onto the node, if one is named. The archive gets its name when it is complete, so an interrupted run begins again.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-[ -x "$OPERATORS/zookeeper-operator" ] && exit 0
+load() { [ -z "${1:-}" ] || "$LOCAL/node.sh" in "$1" ctr -n k8s.io images import - <"$OPERATORS/images.tar" >/dev/null; }
+if [ -f "$OPERATORS/images.tar" ]; then load "$@"; exit; fi
 need go "Install Go 1.26 or newer: https://go.dev/dl"
 module=github.com/pravega/zookeeper-operator
 mkdir -p "$OPERATORS"
@@ -18,6 +19,15 @@ go mod download "$module"
 folder=$(go list -m -f '{{.Dir}}' "$module")
 cat "$folder/go.sum" >>go.sum
 
-go build -trimpath -ldflags='-s -w' -o "$OPERATORS/.zookeeper-operator" "$module"
+mkdir -p operator/bin
+go build -trimpath -ldflags='-s -w' -o operator/bin/zookeeper-operator "$module"
 cat "$folder/config/crd/bases/zookeeper.pravega.io_zookeeperclusters.yaml" >"$OPERATORS/zookeeperclusters.yaml"
-mv "$OPERATORS/.zookeeper-operator" "$OPERATORS/zookeeper-operator"
+
+. "$LOCAL/images/oci.sh"
+# The second name is the one that the platform's package makes of a registry and a project.
+for name in "docker.io/local/zookeeper-operator:$PRAVEGA_OPERATOR_VERSION" saola.local/middleware/zookeeper-operator:v1.3.0; do
+  image "$name" '' '"zookeeper-operator"' / "PATH=/bin" "$work/operator"
+done
+archive "$OPERATORS/.images.tar"
+mv "$OPERATORS/.images.tar" "$OPERATORS/images.tar"
+load "$@"

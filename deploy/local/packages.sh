@@ -1,14 +1,11 @@
 #!/usr/bin/env bash
-# packages.sh [node]: the Debian packages that the panel and its Postgres need, and those of a local node and of the tests. Installs only what lacks.
+# packages.sh [node|tests]: the Debian packages that the panel and its Postgres need, and those of a local node or of the tests. Installs only what lacks.
 set -euo pipefail
-packages=(postgresql curl openssl ca-certificates git gcc libc6-dev pkg-config make)
-if [ "${1:-}" = node ]; then
-  packages+=(
-    containerd crun containernetworking-plugins iptables conntrack socat iproute2 kmod procps tini inotify-tools util-linux # the node
-    busybox-static bash                                                                                                     # its images
-    chromium fonts-wqy-zenhei pgbouncer brotli python3-venv python3-kazoo gdb                                               # tests
-  )
-fi
+packages=(postgresql curl openssl ca-certificates git gcc libc6-dev pkg-config make brotli)
+case ${1:-} in
+  node) packages+=(containerd crun containernetworking-plugins iptables conntrack socat iproute2 kmod procps tini inotify-tools util-linux busybox-static bash) ;;
+  tests) packages+=(chromium-headless-shell fonts-wqy-zenhei pgbouncer python3-venv python3-kazoo gdb) ;;
+esac
 missing=()
 for package in "${packages[@]}"; do
   dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q '^install ok installed' || missing+=("$package")

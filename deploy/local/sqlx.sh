@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# sqlx.sh write|check: the answers of Postgres that checked queries are compiled against offline (.sqlx), made anew from the migrations in a
-# throw-away Postgres. `check` fails where the committed ones differ; its compiler is clippy, so that a run of everything needs no other for the server's
-# side. sqlx-cli is not needed for it.
+# sqlx.sh write|check [CARGO COMMAND...]: the answers of Postgres that checked queries are compiled against offline (.sqlx), made anew from the migrations in a
+# throw-away Postgres. `check` fails where the committed ones differ. They are written by whatever compiles the server: clippy, unless another command is
+# named. sqlx-cli is not needed for it.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 verb=${1:?write or check}
@@ -22,9 +22,9 @@ for root in "${roots[@]}"; do
   touch "$root"
   now+=("$(stat -c %y "$root")")
 done
-strict=() failed=0
-if [ "$verb" = check ]; then strict=(-- -D warnings); fi
-SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo clippy --workspace --exclude frontend --all-targets "${strict[@]}" || failed=1
+command=("${@:2}") failed=0
+((${#command[@]})) || command=(clippy --all-targets)
+SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo "${command[@]}" --workspace --exclude frontend || failed=1
 for i in "${!roots[@]}"; do
   # Unless somebody has edited it meanwhile.
   [ "$(stat -c %y "${roots[$i]}")" != "${now[$i]}" ] || touch -d "${was[$i]}" "${roots[$i]}"

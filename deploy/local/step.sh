@@ -105,13 +105,15 @@ ready_for_node() {
   toolchains
   toolchains_of_node
   step "Debian packages" "$LOCAL/packages.sh" node
+  (($# == 0)) || step "Debian packages for tests" "$LOCAL/packages.sh" tests
   meanwhile node node_parts "$@"
 }
 node_parts() {
   step "Kubernetes $KUBERNETES_VERSION, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
-  step "pravega operator $PRAVEGA_OPERATOR_VERSION from source" "$LOCAL/operators.sh"
   step "Images of ZooKeeper ${ZOOKEEPER_VERSIONS// /, }" "$LOCAL/images.sh"
-  (($# == 0)) || step "For tests: $*" "$LOCAL/binaries.sh" "$@"
+  (($#)) || return 0
+  step "pravega operator $PRAVEGA_OPERATOR_VERSION from source" "$LOCAL/operators.sh"
+  step "For tests: $*" "$LOCAL/binaries.sh" "$@"
 }
 
 # ready_for_panel: the packages alone, where the clusters are somebody else's.

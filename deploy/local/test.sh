@@ -1,9 +1,15 @@
 #!/usr/bin/env bash
-# test.sh: everything, on nodes and a Postgres of its own, which are gone afterwards. Installs what lacks first.
+# test.sh [all]: the checks, on nodes and a Postgres of their own, which are gone afterwards. Installs what lacks first. `all` adds the long scenarios:
+# those of long.txt, the browser's with the tag @long, whatever needs a node to itself, and harm.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 . "$LOCAL/step.sh"
 INDEX=${MENAGERIE_TEST_INDEX:-3} # of the node for the cluster tests; the two of the browser tests follow, the lone one, and the one for harm
+case ${1:-} in
+  all) all=true ;;
+  '') all=false ;;
+  *) sed -n 2,3p "$0" >&2; exit 2 ;;
+esac
 RESULTS=$LOGS/results.txt
 : >"$RESULTS"
 cd "$REPO"
@@ -19,7 +25,7 @@ checked() {
   tail -n +1 -f --pid="$runs" "$output"
   wait "$runs" || failed=1
   [ "$failed" = 0 ] || told_again "$output"
-  grep -E '^test result:|^ *[0-9]+ (passed|failed|skipped|flaky)|^(Python|TypeScript|Operations|Violations): ' "$output" | sed "s|^|$1: |" >>"$RESULTS" || true
+  grep -E '^test result:|^ *[0-9]+ (passed|failed|skipped|flaky)|^(Python|TypeScript|Operations|Violations|Fault): ' "$output" | sed "s|^|$1: |" >>"$RESULTS" || true
 }
 # told_again OUTPUT: why tests failed, once more at the very end, where whoever reads a long run looks first: each panic whole, then the pods of the failed
 # ensembles with what they warned of last, each thing once, and last a line for each test that failed or did not end. Backtraces would bury it.
@@ -43,6 +49,11 @@ told_again() {
   exit 1
 }
 export RUST_BACKTRACE=0
+# Clippy compiles the workspace's own crates, so that linting needs no pass of its own over them and all their dependencies. Nothing is compiled twice here,
+# so nothing is kept for a next time.
+export RUSTC_WORKSPACE_WRAPPER=clippy-driver CLIPPY_ARGS=-Dwarnings CARGO_INCREMENTAL=0
+# The programs of the nodes collect their garbage more seldom: memory is to spare, processors are not.
+export GOGC=300
 
 clean_up() {
   local name
@@ -57,7 +68,8 @@ browser_demo() { MENAGERIE_DEMO=e2e MENAGERIE_INDEX=$((INDEX + 1)) MENAGERIE_LIS
 # Their program is called itself, because cargo would wait for whatever else it builds. One that hangs is stopped long before whoever waits for all gives up,
 # and says what its threads were at.
 tests() {
-  local program last=$((SECONDS + 3300))
+  local program last=$((SECONDS + 3600))
+  if "$all"; then last=$((last + 3600)); fi
   (cd server && exec "$TESTS" "$@") &
   program=$!
   while ((SECONDS < last)) && kill -0 "$program" 2>/dev/null; do sleep 0.5; done
@@ -74,6 +86,7 @@ tests_on() {
 
 # A node with every kind of operator. Most of their time tests wait for pods: four at once keep two cores busy.
 cluster() {
+  local long
   step "Node test" "$LOCAL/node.sh" up test "$INDEX"
   step "pravega operator" "$LOCAL/operators/pravega.sh" up test
   step "Stackable's kind" "$LOCAL/operators/stackable.sh" kind test
@@ -81,10 +94,16 @@ cluster() {
   # An operator of the platform's own, which watches nothing but its own namespace: the other one runs every ensemble here.
   step "Its MiddlewareOperator" "$LOCAL/stand-in/saola.sh" operator test middleware-operator zk-operator middleware-operator
   tests_on test
-  checked "Postgres and cluster" tests --test-threads 4
-  # It gives everybody another operator, so nothing else may run.
-  checked "An operator that is upgraded" tests --ignored --nocapture an_operator_is_upgraded
-  checked "Least privilege" tests --ignored --nocapture the_tests_asked_for_all
+  if "$all"; then
+    checked "Postgres and cluster" tests --test-threads 4
+    # It gives everybody another operator, so nothing else may run.
+    checked "An operator that is upgraded" tests --ignored --nocapture an_operator_is_upgraded
+    checked "Least privilege" tests --ignored --nocapture least_privilege::
+  else
+    mapfile -t long < <(sed '/^#/d; s/^/--skip=/' "$LOCAL/long.txt")
+    checked "Postgres and cluster" tests --test-threads 4 "${long[@]}"
+    checked "Least privilege" tests --ignored --nocapture the_tests_asked_for_nothing_but
+  fi
   "$LOCAL/stand-in/saola.sh" down test
   "$LOCAL/node.sh" down test
 }
@@ -95,6 +114,7 @@ lone() {
   step "pravega operator on lone" "$LOCAL/operators/pravega.sh" up lone
   tests_on lone
   checked "An operator that does not run, a node that is lost" tests --ignored --nocapture an_operator_that_does_not_run a_member_whose_node_is_lost
+  checked "Faults, and what is told of them" tests --ignored --nocapture each_fault_is_told_once
   "$LOCAL/node.sh" down lone
 }
 
@@ -118,13 +138,16 @@ harm() {
 
 trap 'exit 130' INT TERM
 began=$EPOCHREALTIME
-ready_for_node helm dex minio
+ready_for_node helm dex minio monitoring nginx
 ready_for_page
+# The last crates are compiled one after the other, which leaves a core.
+meanwhile tools step "Python packages, cargo-cyclonedx" nice "$LOCAL/tools.sh" python cargo-cyclonedx
 checked "Format" cargo fmt --all --check
-step "Tests (cargo build)" cargo test --workspace --exclude frontend --no-run
+checked "Build, lint and offline query data" "$LOCAL/sqlx.sh" check test --no-run
 step "Programs (cargo build)" cargo build --workspace --exclude frontend
 TESTS=$(cargo test --workspace --exclude frontend --test it --no-run --message-format json 2>/dev/null | sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' | tail -n 1)
 joined node
+joined tools
 
 trap clean_up EXIT
 step "Postgres test" "$LOCAL/postgres.sh" up test
@@ -136,23 +159,24 @@ checked "Units" cargo test --workspace --exclude frontend --lib --bins
 # both took twice as long, and members did not serve in time.
 meanwhile cluster cluster
 # The page and the server want opposite features of `app`, so they are never built in one go.
-checked "Lint: server side, and offline query data" nice "$LOCAL/sqlx.sh" check
 checked "Lint: page" nice cargo clippy -p frontend -p app --features app/hydrate -- -D warnings
 checked "Dependencies" nice "$LOCAL/deny.sh"
-step "Python packages" nice "$LOCAL/tools.sh" python
 step "Page (cargo build)" nice "$LOCAL/build.sh" dev
 checked "Release packages" release
 joined cluster
-meanwhile lone lone
+if "$all"; then meanwhile lone lone; else stories=(--grep-invert @long); fi
 step "Demo for the browser" browser_demo up
 step "What its operators make" browser_demo settled
-checked "Browser" env MENAGERIE_DEMO=e2e "$LOCAL/e2e.sh"
+checked "Browser" env MENAGERIE_DEMO=e2e "$LOCAL/e2e.sh" "${stories[@]}"
 checked "Clients in Python and TypeScript" env MENAGERIE_DEMO=e2e "$LOCAL/rest.sh" clients
 checked "A program of the first release" env MENAGERIE_DEMO=e2e "$LOCAL/rest.sh" released
 # The lone node mostly waits: without the browser's two there is room.
 step "Demo for the browser goes" browser_demo down
-checked "Harm" harm
-joined lone
+if "$all"; then
+  checked "Harm" harm
+  joined lone
+fi
 
-printf '\n== All passed in %.0f s\n' "$(seconds_since "$began")"
+printf '\n== Passed in %.0f s\n' "$(seconds_since "$began")"
 cat "$RESULTS"
+"$all" || echo "The long scenarios were not run: make test-all"

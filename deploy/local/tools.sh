@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# tools.sh TOOL...: cargo-deny and cargo-cyclonedx from crates.io into the cache, in a folder that carries the version; npm: what end2end's lock file names;
+# tools.sh TOOL...: cargo-deny and cargo-cyclonedx from conda-forge or crates.io into the cache, in a folder that carries the version; npm: what end2end's lock file names;
 # python: what end2end/clients/requirements.txt names.
-# The former two are debug builds: they compile several times faster and are quick enough here.
+# What is compiled is a debug build: that takes a fraction of the time and is quick enough here.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -9,8 +9,14 @@ set -euo pipefail
 tool() {
   local folder=$TOOLS/$2-$3
   [ -x "$folder/bin/$1" ] && return
-  CARGO_PROFILE_DEV_DEBUG=0 RUSTFLAGS='' CARGO_TARGET_DIR=$TOOLS/target \
+  CARGO_PROFILE_DEV_DEBUG=0 RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS='' CARGO_TARGET_DIR=$TOOLS/target \
     cargo install --debug "$2" --version "$3" ${4:+"$4"} --root "$folder"
+}
+
+# ready_made PROGRAM VERSION: conda-forge's build, where micromamba is installed.
+ready_made() {
+  local folder=$TOOLS/$1-$2
+  [ -x "$folder/bin/$1" ] || { command -v micromamba >/dev/null && micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge "$1=$2"; }
 }
 
 # packages: `npm ci`, unless what is installed is what the lock file says.
@@ -33,7 +39,7 @@ python() {
 
 for program in "$@"; do
   case $program in
-    cargo-deny) tool cargo-deny cargo-deny "$CARGO_DENY_VERSION" --locked ;;
+    cargo-deny) ready_made cargo-deny "$CARGO_DENY_VERSION" || tool cargo-deny cargo-deny "$CARGO_DENY_VERSION" --locked ;;
     cargo-cyclonedx) tool cargo-cyclonedx cargo-cyclonedx "$CARGO_CYCLONEDX_VERSION" --locked ;;
     npm) (packages) ;;
     python) python ;;

@@ -36,7 +36,7 @@ std() {
   mkdir "$work/src"
   : >"$work/src/lib.rs"
   printf '[package]\nname = "std-for-wasm"\nversion = "0.0.0"\nedition = "2021"\n[profile.release]\nopt-level = "s"\npanic = "abort"\n' >"$work/Cargo.toml"
-  (cd "$work" && RUSTC=/usr/bin/rustc RUSTC_BOOTSTRAP=1 RUSTFLAGS='' CARGO_TARGET_DIR=$work/target \
+  (cd "$work" && RUSTC=/usr/bin/rustc RUSTC_BOOTSTRAP=1 RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS='' CARGO_TARGET_DIR=$work/target \
     /usr/bin/cargo build --release --target "$target" -Z build-std=std,panic_abort,test)
   cp "$work/target/$target/release/deps/"lib*.rlib "$1/lib/rustlib/$target/lib/"
   rm -rf "$work" "$1/lib/rustlib/$target/lib/"libstd_for_wasm-*.rlib

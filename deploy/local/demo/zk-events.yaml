@@ -19,5 +19,5 @@ spec:
     env: [{name: ZK_SERVER_HEAP, value: "96"}]
   config: {initLimit: 10, syncLimit: 5}
   probes:
-    readinessProbe: {initialDelaySeconds: 3, periodSeconds: 4, timeoutSeconds: 10, failureThreshold: 3, successThreshold: 1}
+    readinessProbe: {initialDelaySeconds: 3, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 3, successThreshold: 1}
     livenessProbe: {initialDelaySeconds: 20, periodSeconds: 20, timeoutSeconds: 10, failureThreshold: 3}

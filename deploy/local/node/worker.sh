@@ -65,6 +65,7 @@ failSwapOn: false
 oomScoreAdj: 0
 maxOpenFiles: 20000
 maxPods: 200
+containerLogMaxSize: 50Mi
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 imageGCHighThresholdPercent: 100
 evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}

@@ -7,6 +7,7 @@ kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }
 manifest() { sed "s/VERSION/$PRAVEGA_OPERATOR_VERSION/" "$LOCAL/operators/pravega.yaml"; }
 
 up() {
+  "$LOCAL/operators.sh" "$node"
   # With its descriptions the CRD is too large for what a client-side apply would remember of it.
   kubectl apply --server-side --force-conflicts -f "$OPERATORS/zookeeperclusters.yaml"
   manifest | kubectl apply -f -

@@ -13,6 +13,7 @@ kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }
 
 up() {
   if runs stand-in && published; then return; fi
+  "$LOCAL/operators.sh" "$node"
   mkdir -p "$RUN"
   kubectl create namespace middleware-operator --dry-run=client -o yaml | kubectl apply -f -
   # Before its kinds are there: a panel that finds them asks for its packages at once.
