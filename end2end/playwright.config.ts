@@ -13,10 +13,15 @@ export default defineConfig({
   use: {
     baseURL: process.env.MENAGERIE_URL,
     storageState: 'test-results/signed-in.json',
+    contextOptions: { reducedMotion: 'reduce' },
     viewport: { width: 1440, height: 900 },
     launchOptions: {
-      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-      args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
+      args: [
+        ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+        // Fewer processes to talk to, and of the wasm only what runs is checked and compiled, once.
+        ...['--in-process-gpu', '--enable-features=NetworkServiceInProcess2', '--js-flags=--wasm-lazy-validation --no-wasm-tier-up --no-wasm-dynamic-tiering'],
+      ],
     },
   },
   projects: [

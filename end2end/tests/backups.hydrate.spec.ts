@@ -1,7 +1,7 @@
 import { serious } from '../support/accessible.ts';
 import { expect, test } from '../support/story.ts';
 
-test('a restore is rehearsed into a new ensemble, and the page follows it to its result', async ({ page }) => {
+test('a restore is rehearsed into a new ensemble, and the page follows it to its result', { tag: '@long' }, async ({ page }) => {
   test.setTimeout(300_000);
   const [backups, name, main] = ['/ensembles/alpha/orders/zk-orders/backups', `zk-drill-${Date.now().toString(36)}`, page.getByRole('main')];
   const shows = (text: string) =>

@@ -47,7 +47,7 @@ test('settings are written for later, with the evidence and the audit row', asyn
   await expect(async () => {
     await page.reload();
     await expect(page.getByRole('main')).toContainText('Done: 2 steps', { timeout: 1_000 });
-  }).toPass({ timeout: 110_000 });
+  }).toPass({ timeout: 110_000, intervals: [2_000] });
   await page.goto(events);
   await expect(page.locator('[id="maxClientCnxns"]')).toHaveValue(wanted);
   await page.goto('/audit?action=configure');

@@ -58,7 +58,7 @@ test('an ensemble is reviewed, asked for, followed until it serves, and deleted 
   await expect(async () => {
     await page.reload();
     await expect(page.getByRole('main')).toContainText('Done: 3 steps', { timeout: 1_000 });
-  }).toPass({ timeout: 110_000 });
+  }).toPass({ timeout: 110_000, intervals: [2_000] });
   await page.goto('/audit?action=create');
   await expect(page.getByRole('main')).toContainText('CHG-7');
 
@@ -79,6 +79,6 @@ test('an ensemble is reviewed, asked for, followed until it serves, and deleted 
   await expect(async () => {
     await page.reload();
     await expect(page.getByRole('main')).toContainText('Done: 3 steps', { timeout: 1_000 });
-  }).toPass({ timeout: 60_000 });
+  }).toPass({ timeout: 60_000, intervals: [2_000] });
   expect((await page.goto(`/ensembles/beta/shop/${name}`))?.status()).toBe(404);
 });

@@ -24,6 +24,11 @@ const pages = {
   manifest: '/ensembles/beta/ledger/zk-ledger/manifest',
   objects: '/objects',
   findings: '/findings',
+  alerts: '/alerts?rule=at_risk',
+  'alert rules': '/alerts/rules?scope=alpha/orders/zk-orders&rule=latency',
+  receivers: '/alerts/receivers',
+  'what if': '/what-if?pods=zk-orders-0,zk-orders-1,zk-payments-2,zk-gone-0',
+  'status links': '/ensembles/alpha/orders/zk-orders/status-links',
   views: '/views?cluster=beta',
   why: '/access/why?verb=scale&on=alpha',
   search: '/search?q=zk',
@@ -52,7 +57,7 @@ const pages = {
 };
 
 // A page is opened once in each language, and looked at in both ways then: between them, every width and scheme is hydrated and laid out anew.
-// Axe, which takes longest, reads the first way of each. SHOTS=yes keeps pictures of all.
+// Axe, which takes longest, reads the first way of each. SHOTS=yes keeps pictures of all. In Chinese `make test` opens the first four.
 const looks = {
   'en-US': [{ colorScheme: 'light', width: 1440 }, { colorScheme: 'dark', width: 390 }],
   'zh-CN': [{ colorScheme: 'dark', width: 390 }, { colorScheme: 'light', width: 1440 }],
@@ -73,8 +78,8 @@ for (const [locale, ways] of Object.entries(looks))
     });
     test.afterAll(() => page.close());
 
-    for (const [name, address] of Object.entries(pages))
-      test(name, async () => {
+    for (const [index, [name, address]] of Object.entries(pages).entries())
+      test(name, { tag: locale === 'zh-CN' && index >= 4 ? '@long' : [] }, async () => {
         complaints.length = 0;
         await page.goto(address);
         await hydrated(page);

@@ -36,4 +36,16 @@ test.describe('lost', () => {
     await hydrated(page);
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
   });
+
+  test('the fleet lives without the words of other pages, and says when those do not come', async ({ page }) => {
+    await page.route('**/pkg/split_english_pages.wasm', (route) => route.abort());
+    await page.goto('/');
+    await hydrated(page);
+    await page.getByRole('link', { name: 'Findings' }).click();
+    await expect(page.getByRole('heading', { name: "This page couldn't be loaded." })).toBeVisible();
+    await page.unroute('**/pkg/split_english_pages.wasm');
+    await page.getByRole('link', { name: 'Audit' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
+    await expect(page.locator('.crumbs')).toHaveText('Audit');
+  });
 });

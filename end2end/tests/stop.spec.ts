@@ -6,7 +6,7 @@ test('what has no order that keeps the data is not stopped, and the plan says wh
   await expect(page.locator('#reason')).toHaveCount(0);
 });
 
-test('an ensemble of our own is stopped by its name, says so, and is started again', async ({ page }, info) => {
+test('an ensemble of our own is stopped by its name, says so, and is started again', { tag: '@long' }, async ({ page }, info) => {
   test.skip(info.project.name === 'with scripts', 'done once; every page of it is read with scripts elsewhere');
   test.setTimeout(300_000);
   const name = `zk-rest-${Date.now().toString(36)}`;
@@ -22,7 +22,7 @@ test('an ensemble of our own is stopped by its name, says so, and is started aga
     expect(async () => {
       await page.reload();
       await expect(page.getByRole('main')).toContainText(`Done: ${steps}`, { timeout: 1_000 });
-    }).toPass({ timeout: 110_000 });
+    }).toPass({ timeout: 110_000, intervals: [2_000] });
   await done('3 steps');
 
   await page.goto(`/ensembles/beta/shop/${name}`);

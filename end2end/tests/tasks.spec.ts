@@ -1,5 +1,14 @@
 // Ordinary tasks of somebody on call, each with the number of clicks that it takes. A task that takes more fails here.
+import { readFileSync } from 'node:fs';
 import { expect, more, test, type Page } from '../support/story.ts';
+
+const orders = '/ensembles/alpha/orders/zk-orders';
+
+/** A path or a word, into the field above the znodes. */
+async function typed(page: Page, text: string) {
+  await page.locator('.find input[name=path]').fill(text);
+  await page.keyboard.press('Enter');
+}
 
 /** Counts what is clicked; typing and reading are free. */
 function counted(page: Page) {
@@ -12,6 +21,10 @@ function counted(page: Page) {
     async button(name: string | RegExp) {
       clicks += 1;
       await page.getByRole('main').getByRole('button', { name }).first().click();
+    },
+    async on(selector: string) {
+      clicks += 1;
+      await page.locator(selector).first().click();
     },
     async menu() {
       clicks += 1;
@@ -47,11 +60,105 @@ for (const width of [1440, 390])
 
     test('the data of a znode: two', async ({ page }) => {
       const task = counted(page);
-      await page.goto('/ensembles/alpha/orders/zk-orders');
+      await page.goto(orders);
       await task.link('Znodes');
       await task.link('brokers');
       await expect(page.locator('#znode')).toHaveText('/brokers');
       expect(task.clicks()).toBe(2);
+    });
+
+    test('which client holds an ephemeral znode: one', async ({ page }) => {
+      const task = counted(page);
+      await page.goto(orders);
+      await task.link('Znodes');
+      await typed(page, '/brokers/ids/1');
+      await expect(page.locator('section:has(#holder)')).toContainText(/Client[\d.]+:\d+connected to zk-orders-\d/);
+      expect(task.clicks()).toBe(1);
+    });
+
+    test('every znode with a word in its name: one', async ({ page }) => {
+      const task = counted(page);
+      await page.goto(orders);
+      await task.link('Znodes');
+      await typed(page, 'orders');
+      await expect(page.getByRole('main')).toContainText('/brokers/topics/orders.placed');
+      expect(task.clicks()).toBe(1);
+    });
+
+    test('a change of a znode, up to its last button: two', async ({ page }) => {
+      const task = counted(page);
+      await page.goto(orders);
+      await task.link('Znodes');
+      await typed(page, '/cluster/id');
+      await task.link('Edit', true);
+      await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeVisible();
+      expect(task.clicks()).toBe(2);
+    });
+
+    test('a subtree as a file: four', async ({ page }) => {
+      const task = counted(page);
+      await page.goto(orders);
+      await task.link('Znodes');
+      await task.link('brokers');
+      await expect(page.locator('#znode')).toHaveText('/brokers');
+      await task.on('main details:has(a[download]) summary');
+      const [file] = await Promise.all([page.waitForEvent('download'), task.link('Export with everything below')]);
+      expect(readFileSync(await file.path(), 'utf8')).toContain('"/brokers/topics/returns"');
+      expect(task.clicks()).toBe(4);
+    });
+
+    test('the plan of a new ensemble, up to its last button: two', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/');
+      await task.link('Create ensemble');
+      await page.selectOption('#cluster', 'beta');
+      await page.fill('#namespace', 'shop');
+      await page.fill('#name', 'zk-counted');
+      await task.button('Review');
+      await expect(page.getByRole('button', { name: 'Create 3 members' })).toBeVisible();
+      expect(task.clicks()).toBe(2);
+    });
+
+    test('the plan of five members: three', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/ensembles/alpha/events/zk-events');
+      await task.link('Scale', true);
+      await task.on('label:has(input[name=to][value="5"])');
+      await task.on('main form:has(input[name=to]) button');
+      await expect(page).toHaveURL(/to=5/);
+      await expect(page.locator('#reason')).toBeVisible();
+      expect(task.clicks()).toBe(3);
+    });
+
+    test('an account that reads one namespace: two', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/access');
+      await task.link('Add an account');
+      await page.fill('#name', `reader-${Date.now()}`);
+      await page.selectOption('#role', 'viewer');
+      await page.fill('#scope', 'alpha/orders');
+      await task.button(/^Add$/);
+      await expect(page.locator('code.secret')).toBeVisible();
+      expect(task.clicks()).toBe(2);
+    });
+
+    test('an API token: two', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/access');
+      await task.link('API tokens');
+      await expect(page).toHaveURL(/tokens/);
+      await page.fill('#name', `ci-${Date.now()}`);
+      await task.button('Create token');
+      await expect(page.locator('code.secret')).toHaveText(/^mng_/);
+      expect(task.clicks()).toBe(2);
+    });
+
+    test('who restarted what yesterday: one', async ({ page }) => {
+      const task = counted(page);
+      await page.goto('/audit?action=restart');
+      await task.link('Yesterday');
+      await expect(page).toHaveURL(/(?=.*action=restart)(?=.*since=)(?=.*until=)/);
+      expect(task.clicks()).toBe(1);
     });
 
     test('the plan of a restart, up to its last button: one', async ({ page }) => {
@@ -82,7 +189,7 @@ for (const width of [1440, 390])
 
     test('the latency since this morning: two', async ({ page }) => {
       const task = counted(page);
-      await page.goto('/ensembles/alpha/orders/zk-orders');
+      await page.goto(orders);
       await task.link('Timeline');
       await task.link('6 h');
       await expect(page).toHaveURL(/range=6h/);

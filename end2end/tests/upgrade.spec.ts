@@ -23,7 +23,7 @@ test('what was not made here is not upgraded here, and the page says where it is
   await expect(page.getByRole('main')).toContainText('Change the version in the Middleware');
 });
 
-test('an ensemble of our own is upgraded step by step to its end', async ({ page }, info) => {
+test('an ensemble of our own is upgraded step by step to its end', { tag: '@long' }, async ({ page }, info) => {
   test.skip(info.project.name === 'with scripts', 'done once; every page of it is read with scripts elsewhere');
   test.setTimeout(300_000);
   const name = `zk-aged-${Date.now().toString(36)}`;
@@ -40,7 +40,7 @@ test('an ensemble of our own is upgraded step by step to its end', async ({ page
     expect(async () => {
       await page.reload();
       await expect(page.getByRole('main')).toContainText(`Done: ${steps} steps`, { timeout: 1_000 });
-    }).toPass({ timeout: 110_000 });
+    }).toPass({ timeout: 110_000, intervals: [2_000] });
   await done(3);
 
   await page.goto(`/ensembles/beta/shop/${name}/upgrade?version=3.9.4`);
