@@ -175,6 +175,8 @@ pub struct ProbeMemory {
     pub patience_ms: i64,
     /// The newest outcome and when it came.
     pub last: Option<(Timestamp, Answer)>,
+    /// Whether it served when it was last asked, or has left just one question unanswered since.
+    pub is_undoubted: bool,
     /// When it last answered that it does not serve.
     pub not_serving_at: Option<Timestamp>,
     /// The mode in the newest answer of a serving member.
@@ -218,6 +220,11 @@ impl ProbeMemory {
         if answer == Answer::NotServing {
             self.not_serving_at = Some(at);
         }
+        self.is_undoubted = match answer {
+            Answer::Serving { .. } => true,
+            Answer::Silent | Answer::NoWay(_) => matches!(self.last, Some((_, Answer::Serving { .. }))),
+            Answer::NotServing | Answer::Refused => false,
+        };
         self.mute_since = self.mute_since.or(Some(at)).filter(|_| answer == Answer::Silent);
         self.last = Some((at, answer));
     }

@@ -1,6 +1,7 @@
 //! Asks every member how it is: `srvr` often, `mntr` seldom, jittered, never two questions to one member at once, and at once when its pod
 //! changed or somebody asks for it. It judges nothing: answers go to `live`, which folds them.
 
+mod delay;
 mod kept;
 pub mod meter;
 pub mod open;
@@ -18,8 +19,10 @@ use tokio::{
     time::{Instant, MissedTickBehavior, interval},
 };
 use tokio_util::sync::CancellationToken;
+use tracing::warn;
 
 use crate::{clock::Clock, config::ProbeConfig, live::Present, metrics::Metrics};
+use delay::Delays;
 use kept::Room;
 use open::Open;
 use turns::Turns;
@@ -55,6 +58,7 @@ impl Prober {
         let shared = Arc::new(Shared { permits: Semaphore::new(self.config.concurrency), room: Room::of_process(), prober: self });
         let prober = &shared.prober;
         let mut turns = Turns::new(&prober.config);
+        let mut delays = Delays::new(Duration::from_millis(prober.config.srvr_interval_ms));
         let mut visits = JoinSet::new();
         let mut changes = prober.present.board.watch();
         let mut tick = interval(TICK);
@@ -63,7 +67,10 @@ impl Prober {
             tokio::select! {
                 () = stop.cancelled() => return,
                 Some(report) = visits.join_next() => {
-                    if let Ok(report) = report {
+                    if let Ok((report, delay)) = report {
+                        if delays.is_news(delay, Instant::now()) {
+                            warn!("Polls are {} s late. Give Menagerie more CPU, or raise probe.concurrency if many members don't answer.", delay.as_secs());
+                        }
                         let pace = prober.pace(&report);
                         turns.finish(report, pace, Instant::now());
                     }
@@ -90,9 +97,11 @@ impl Prober {
     }
 }
 
-async fn pay(shared: Arc<Shared>, visit: Visit) -> Report {
+/// With how late it began.
+async fn pay(shared: Arc<Shared>, visit: Visit) -> (Report, Duration) {
     // The semaphore is never closed; without a permit the visit would merely be one too many.
     let _permit = shared.permits.acquire().await;
+    let delay = visit.due_at.elapsed();
     // On the heap only once it begins: hundreds wait for a permit, and a visit under way is large.
-    Box::pin(visit.pay(&shared.prober, &shared.room)).await
+    (Box::pin(visit.pay(&shared.prober, &shared.room)).await, delay)
 }

@@ -17,6 +17,9 @@ const STARTING_MS: i64 = 60_000;
 /// it said that it does not serve, in milliseconds, a refused or unanswered connection says the same.
 const BETWEEN_TRIES_MS: i64 = 30_000;
 
+/// An answer that nothing has put in doubt stands for this long, in milliseconds, when the next question is late. That is no fault of the member's.
+const UNASKED_MS: i64 = 60_000;
+
 /// The member without votes, "since", lag and cell, which need the others.
 pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, heap_mb: Option<u32>, now: Timestamp) -> Member {
     // Without a pod the last answers are still shown with their age; those of another pod of the same name are not this one's.
@@ -117,7 +120,8 @@ fn newest(memory: &ProbeMemory, now: Timestamp) -> Option<&Answer> {
 
 /// One missed answer of a pod that Kubernetes still calls ready does not make its last good answer old: a busy machine misses some.
 fn served_just_now(memory: &ProbeMemory, now: Timestamp) -> Option<MemberState> {
-    let seen = memory.srvr.as_ref().filter(|seen| seen.at.plus_ms(memory.patience_ms) > now)?;
+    let stands_ms = if memory.is_undoubted { memory.patience_ms.max(UNASKED_MS) } else { memory.patience_ms };
+    let seen = memory.srvr.as_ref().filter(|seen| seen.at.plus_ms(stands_ms) > now)?;
     memory.mode.filter(|_| memory.last.as_ref().is_some_and(|(at, _)| *at >= seen.at)).map(role)
 }
 

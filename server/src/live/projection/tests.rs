@@ -91,11 +91,22 @@ fn losing_the_leader_does_not_change_who_votes() {
 
 #[test]
 fn an_answer_that_is_too_old_is_unknown_and_keeps_its_age() {
-    let late = three().later(8_001);
+    let late = three().later(60_000);
     assert_eq!(states(&late), [MemberState::Unknown; 3]);
     let status = late.status();
     assert_eq!((status.health, status.clients, status.znodes), (Health::Unknown, None, None));
     assert_eq!(status.members[0].srvr.as_ref().unwrap().value.znodes, 400);
+}
+
+#[test]
+fn polls_that_are_late_raise_no_alarm() {
+    let late = three().later(45_000).says(1, Mode::Follower);
+    assert_eq!(late.status().health, Health::Serves);
+    assert_eq!(states(&late.clone().pod_is(3, |facts| facts.ready = false))[2], MemberState::Unknown);
+    let missed = late.answers(3, Answer::Silent);
+    assert_eq!(missed.status().health, Health::Serves);
+    assert_eq!(states(&missed.answers(3, Answer::Silent))[2], MemberState::Unknown);
+    assert_eq!(states(&three().refusing(3).later(45_000))[2], MemberState::Unknown, "it never serves by an answer that it took back");
 }
 
 #[test]

@@ -57,8 +57,9 @@ impl Turns {
 
     /// The visits that are due, each member's at most once.
     pub fn due(&mut self, now: Instant) -> Vec<Visit> {
+        let credit = now + self.request_gap * ProbeConfig::BURST;
         let turns = self.ensembles.values_mut().flat_map(|known| known.turns.values_mut());
-        turns.filter_map(|turn| turn.visit(now)).collect()
+        turns.filter_map(|turn| turn.visit(now, credit)).collect()
     }
 
     /// A visit has ended; the next `srvr` comes after `pace`.

@@ -8,7 +8,7 @@ mod srvr;
 use std::time::Duration;
 
 use app::model::EnsembleName;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::{
     Prober,
@@ -37,6 +37,7 @@ pub struct Visit {
     pub srvr: bool,
     pub mntr: bool,
     pub conf: bool,
+    pub due_at: Instant,
     /// The connection to its AdminServer that the last visit left open.
     pub kept: Option<Kept>,
 }

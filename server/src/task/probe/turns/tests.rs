@@ -115,6 +115,19 @@ fn a_pod_that_changed_is_asked_at_once_even_after_a_visit_that_is_under_way() {
 }
 
 #[test]
+fn a_member_that_ceases_to_answer_is_asked_again_soon_and_then_as_usual() {
+    let (mut turns, mut now, orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
+    for mode in [Some(Mode::Follower), None] {
+        now += PACE * 2;
+        let visit = follow(&mut turns, &orders, now).remove(0);
+        turns.finish(report(visit, mode), PACE, now);
+    }
+    let again = follow(&mut turns, &orders, now + PACE / 2).remove(0);
+    turns.finish(report(again, None), PACE, now + PACE / 2);
+    assert!(follow(&mut turns, &orders, now + PACE).is_empty());
+}
+
+#[test]
 fn a_wish_brings_the_turn_forward() {
     let (mut turns, now) = (turns(), Instant::now());
     let orders = pods("orders", &["a"]);

@@ -7,7 +7,6 @@ use tokio::time::Instant;
 
 use crate::{
     cluster::Place,
-    config::ProbeConfig,
     observed::{Mode, ObservedEnsemble, ObservedMember},
     task::probe::{
         kept::Kept,
@@ -32,8 +31,6 @@ pub struct Turn {
     busy_since: Option<Instant>,
     again: bool,
     conf_tries: u8,
-    /// Before this its budget allows no visit, whoever asks for one.
-    allowed_at: Instant,
     /// When all that was asked is paid for.
     paid_at: Instant,
     kept: Option<Kept>,
@@ -58,7 +55,6 @@ impl Turn {
             busy_since: None,
             again: false,
             conf_tries: CONF_TRIES,
-            allowed_at: now,
             paid_at: now,
             kept: None,
         }
@@ -81,10 +77,9 @@ impl Turn {
         self.index = index;
     }
 
-    /// Each request uses up a gap; a burst of them is lent.
+    /// Each request uses up a gap.
     pub fn charge(&mut self, requests: u32, gap: Duration, now: Instant) {
         self.paid_at = self.paid_at.max(now) + gap * requests;
-        self.allowed_at = self.paid_at.checked_sub(gap * ProbeConfig::BURST).unwrap_or(now);
     }
 
     /// A visit has ended; the next questions come after these times.
@@ -96,7 +91,9 @@ impl Turn {
             self.conf_tries = if report.told_conf { 0 } else { self.conf_tries.saturating_sub(visit.conf.into()) };
         }
         if visit.srvr {
-            self.srvr_at = now + srvr_after;
+            // It takes a second question to tell a member that is gone from one that was busy.
+            let has_just_ceased = self.mode.is_some() && report.mode.is_none();
+            self.srvr_at = now + if has_just_ceased { srvr_after / 4 } else { srvr_after };
             if report.mode.is_some() && report.mode != self.mode {
                 self.mntr_at = now;
             }
@@ -110,9 +107,9 @@ impl Turn {
         }
     }
 
-    /// The visit that is due, if any. A member is visited by one at a time.
-    pub fn visit(&mut self, now: Instant) -> Option<Visit> {
-        if now < self.allowed_at || self.busy_since.is_some_and(|since| since + LOST > now) {
+    /// The visit that is due, if any. A member is visited by one at a time, and not while it is in debt beyond `credit`.
+    pub fn visit(&mut self, now: Instant, credit: Instant) -> Option<Visit> {
+        if self.paid_at > credit || self.busy_since.is_some_and(|since| since + LOST > now) {
             return None;
         }
         let srvr = self.srvr_at <= now;
@@ -138,6 +135,7 @@ impl Turn {
             logs: self.observed.layout != Layout::Menagerie,
             srvr,
             mntr,
+            due_at: if srvr { self.srvr_at } else { now },
             conf: mntr && self.conf_tries > 0,
             kept: self.kept.take(),
         })
