@@ -12,7 +12,7 @@ use crate::{
         member::{PodFacts, Source, SpareVolume, Volume},
         storage::Place,
     },
-    words::number::bytes,
+    words::number::{bytes, thousands},
 };
 
 pub const ENSEMBLE: Ensemble = Ensemble {
@@ -82,10 +82,8 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     polling_is: |polling| {
         let (requests, size) = (count(polling.used.requests, "request", "requests"), bytes(polling.used.bytes));
         let (connections, budget) = (count(polling.used.connections, "new connection", "new connections"), polling.budget);
-        format!(
-            "{requests}, {connections} and {size} in the last minute. Budget: {} requests at rest, {} at most.",
-            budget.at_rest, budget.ever
-        )
+        let [at_rest, ever] = [budget.at_rest, budget.ever].map(|requests| thousands(requests.into()));
+        format!("{requests}, {connections} and {size} in the last minute. Budget: {at_rest} requests at rest, {ever} at most.")
     },
     seen: "Kubernetes data from",
     configuration: "Configuration",

@@ -1,5 +1,8 @@
 use super::{
-    super::ensemble::{Columns, Ensemble, SpareVolumes},
+    super::{
+        ensemble::{Columns, Ensemble, SpareVolumes},
+        number::thousands,
+    },
     count, list,
     plan::PLAN,
     znodes::bytes,
@@ -79,10 +82,8 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     polling_is: |polling| {
         let (requests, size) = (polling.used.requests, bytes(polling.used.bytes));
         let (connections, budget) = (polling.used.connections, polling.budget);
-        format!(
-            "最近一分钟 {requests} 个请求、{connections} 个新连接、{size}。预算：空闲时 {} 个请求，上限 {} 个。",
-            budget.at_rest, budget.ever
-        )
+        let [at_rest, ever] = [budget.at_rest, budget.ever].map(|requests| thousands(requests.into()));
+        format!("最近一分钟 {requests} 个请求、{connections} 个新连接、{size}。预算：空闲时 {at_rest} 个请求，上限 {ever} 个。")
     },
     seen: "Kubernetes 更新于",
     configuration: "配置状态",
