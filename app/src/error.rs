@@ -1,8 +1,11 @@
 //! Why something could not be done, as kinds that a person can act on. Causes stay in the log under the request id.
 
+mod unread;
+
 use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
 use serde::{Deserialize, Serialize};
 
+pub use self::unread::UnreadError;
 use crate::{
     model::{
         EnsembleName, OperationId, Permission,

@@ -22,7 +22,7 @@ use crate::{
     model::fleet::FleetQuery,
     routes, server_fns,
     state::{self, here, use_announcer},
-    ui::{Icon, IconName},
+    ui::{Icon, IconName, drawn},
     words::words,
 };
 
@@ -100,7 +100,7 @@ pub fn Layout() -> impl IntoView {
 fn Spoken() -> impl IntoView {
     let announcer = use_announcer();
     view! {
-        <p class="vh" aria-live="polite">{move || announcer.polite()}</p>
-        <p class="vh" role="alert">{move || announcer.urgent()}</p>
+        <p class="vh" aria-live="polite">{drawn(move || announcer.polite())}</p>
+        <p class="vh" role="alert">{drawn(move || announcer.urgent())}</p>
     }
 }

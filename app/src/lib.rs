@@ -29,7 +29,7 @@ pub async fn hydrate(base: String) -> bool {
     routes::set_base(&base);
     leptos::server_fn::client::set_server_url(routes::base());
     let shows_fleet = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|found| found.is_some());
-    if futures::future::join(words::load(), async { shows_fleet || words::load_for_pages().await }).await != (true, true) {
+    if !shows_fleet && ui::load_problems().await.is_none() {
         return false;
     }
     let early = state::Early::begin();

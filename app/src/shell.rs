@@ -36,17 +36,18 @@ pub fn shell(has_scripts: bool) -> impl IntoView {
 /// Loads the page's program beside the document, and lets it take over. Leptos' own component names the files by how its crate was compiled.
 #[component]
 fn Scripts() -> impl IntoView {
-    let [script, program] = ["/pkg/menagerie.js", "/pkg/menagerie.wasm"].map(|path| routes::at(path).to_string());
+    let [script, parts, program] = ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::at(path).to_string());
     let is_fleet = use_context::<http::request::Parts>().is_some_and(|request| request.uri.path() == "/");
-    let words = ["", "_pages"].into_iter().take(if is_fleet { 1 } else { 2 }).map(|part| {
-        let href = routes::at(&format!("/pkg/split_{}{part}.wasm", language().part())).to_string();
+    let words = (!is_fleet).then(|| {
+        let href = routes::at(&format!("/pkg/split_{}_pages.wasm", language().part())).to_string();
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
     });
     let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{program}' }}).then(hydrate);");
     view! {
         <link rel="modulepreload" href=script nonce=use_nonce()/>
+        <link rel="modulepreload" href=parts nonce=use_nonce()/>
         <link rel="preload" href=program r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
-        {words.collect_view()}
+        {words}
         <script type="module" nonce=use_nonce()>{start}</script>
     }
 }

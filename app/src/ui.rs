@@ -5,6 +5,7 @@ mod copy;
 mod drawn;
 mod empty;
 mod erased;
+mod failure;
 mod field;
 mod icon;
 mod kept;
@@ -19,9 +20,11 @@ mod time;
 
 pub use badge::Badge;
 pub use copy::CopyButton;
-pub use drawn::{drawn, remembered};
+pub use drawn::{awaited, drawn, remembered};
 pub use empty::Empty;
 pub use erased::erased;
+#[cfg(feature = "hydrate")]
+pub use failure::load_problems;
 pub use field::{Choice, Field};
 pub use icon::{Icon, IconName};
 pub use kept::{Kept, kept};

@@ -51,7 +51,9 @@ pub mod znodes;
 pub use en::ENGLISH;
 pub use language::{COOKIE, Language, language};
 #[cfg(not(feature = "ssr"))]
-pub use loaded::{are_there_for_pages, load, load_for_pages, words};
+pub use loaded::{are_there_for_pages, load_for_pages};
+
+use crate::model::{EnsembleStatus, Timestamp};
 
 /// One language. Its own fields are all that the fleet and the frame around it may name: a browser has the others only on other pages.
 pub struct Words {
@@ -91,6 +93,8 @@ pub struct PageWords {
     pub restart: restart::Restart,
     pub publish: publish::Publish,
     pub replace: replace::Replace,
+    /// An ensemble's health in sentences.
+    pub verdict: fn(&EnsembleStatus, Timestamp) -> health::Verdict,
     pub upgrade: upgrade::UpgradeWords,
     pub znode_change: znode_change::ZnodeChangeWords,
     pub znode_compare: znode_compare::ZnodeCompareWords,
@@ -113,7 +117,6 @@ impl std::ops::Deref for Words {
 }
 
 /// The words of the person who reads.
-#[cfg(feature = "ssr")]
 pub fn words() -> &'static Words {
     language().words()
 }

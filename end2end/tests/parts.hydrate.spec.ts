@@ -1,6 +1,20 @@
 // The program of a page comes in parts: a click before they are there does what it does without scripts, and a part that does not come is said.
 import { expect, hydrated, test } from '../support/story.ts';
 
+test('the fleet needs no part, also to search it', async ({ page }) => {
+  const fetched = new Set<string>();
+  page.on('request', (asked) => /\.(js|wasm)$/.test(asked.url()) && fetched.add(new URL(asked.url()).pathname));
+  await page.goto('/?cluster=alpha');
+  await hydrated(page);
+  await page.evaluate(() => Object.assign(window, { untouched: true }));
+  await page.getByRole('main').getByRole('searchbox').fill('orders');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL('/?q=orders&cluster=alpha');
+  await expect(page.locator('table.fleet a.go')).toHaveText(['orders/zk-orders']);
+  expect(await page.evaluate(() => 'untouched' in window)).toBe(true);
+  expect([...fetched].sort()).toEqual(['/pkg/menagerie.js', '/pkg/menagerie.wasm', '/pkg/parts.js']);
+});
+
 test.describe('on its way', () => {
   test('a click before the page is live leads where it says', async ({ page }) => {
     let arrives = () => {};
@@ -35,6 +49,14 @@ test.describe('lost', () => {
     await expect(page).toHaveURL(/\/audit/);
     await hydrated(page);
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
+  });
+
+  test('a fleet that does not come says why', async ({ page }) => {
+    await page.goto('/');
+    await hydrated(page);
+    await page.route('**/ui/list_fleet?*', (route) => route.abort());
+    await page.locator('aside').getByRole('link', { name: /^beta/ }).click();
+    await expect(page.getByRole('heading', { name: 'Menagerie does not respond.' })).toBeVisible();
   });
 
   test('the fleet lives without the words of other pages, and says when those do not come', async ({ page }) => {

@@ -3,50 +3,42 @@
 use leptos::prelude::*;
 
 use crate::{
+    error::UnreadError,
     model::{Viewer, what_if::WhatIfQuery},
     routes,
     server_fns::Asked,
     state::{here, use_clock, use_live},
-    ui::{Note, Shape, drawn},
+    ui::{Note, Shape, awaited, drawn, erased},
     words::words,
 };
 
 /// Banners: the stream is lost; the database does not answer; above the fleet, nodes with members are cordoned.
 #[component]
-pub fn Banners(viewer: Asked<Viewer>) -> impl IntoView {
+pub fn Banners(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
     let w = &words().shell;
-    let (live, clock) = (use_live(), use_clock());
-    let stale = move || {
+    let (live, clock, path) = (use_live(), use_clock(), here());
+    let stale = drawn(move || {
         live.lost().map(|since| {
             let what = (w.stale)(since, clock.now(since));
             view! { <Note shape=Shape::Unknown what so=w.stale_why/> }
         })
-    };
-    let read_only = move || {
-        Suspend::new(async move {
-            let fault = |viewer: Viewer| (!viewer.can_record).then(|| viewer.database_fault.unwrap_or_default());
-            let rendered = viewer.await.ok().and_then(fault);
-            let reads_only = move || live.viewer().map_or_else(|| rendered.clone(), fault);
-            move || {
-                reads_only().map(|why| {
-                    let so = format!("{} {why}", w.read_only_why).trim_end().to_owned();
-                    view! { <Note shape=Shape::Warn what=w.read_only so/> }
-                })
-            }
-        })
-    };
-    let path = here();
-    let cordoned = move || {
-        Suspend::new(async move {
-            let rendered = viewer.await.map(|viewer| viewer.cordoned).unwrap_or_default();
-            let nodes = move || live.viewer().map_or_else(|| rendered.clone(), |viewer| viewer.cordoned);
-            move || path.try_with(|path| path == "/").unwrap_or_default().then(|| nodes().into_iter().map(cordoned).collect_view())
-        })
-    };
-    view! {
-        {stale}
-        <Transition>{drawn(read_only)}{drawn(cordoned)}</Transition>
-    }
+    });
+    let around = awaited(move || async move {
+        let rendered = viewer.await.ok();
+        erased(drawn(move || {
+            let viewer = live.viewer().or_else(|| rendered.clone())?;
+            let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
+            let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
+            Some((read_only, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
+        }))
+    });
+    (stale, around)
+}
+
+fn read_only(why: &str) -> impl IntoView + use<> {
+    let w = &words().shell;
+    let so = format!("{} {why}", w.read_only_why).trim_end().to_owned();
+    view! { <Note shape=Shape::Warn what=w.read_only so/> }
 }
 
 fn cordoned((cluster, nodes): (String, Vec<String>)) -> impl IntoView {

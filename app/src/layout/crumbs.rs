@@ -15,6 +15,7 @@ use crate::{
     },
     routes,
     state::here,
+    ui::drawn,
     words::{are_there_for_pages, words},
 };
 
@@ -26,7 +27,7 @@ struct Crumb(String, Option<String>);
 #[component]
 pub fn Crumbs() -> impl IntoView {
     let path = here();
-    let items = move || path.with(|path| way(if are_there_for_pages() { path } else { "/" })).into_iter().map(crumb).collect_view();
+    let items = drawn(move || path.with(|path| way(if are_there_for_pages() { path } else { "/" })).into_iter().map(crumb).collect_view());
     view! {
         <nav class="crumbs" aria-label=words().shell.crumbs>
             <ol>{items}</ol>

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use crate::{
     routes::{PageKind, page_kind},
     state::{are_off, here, switch},
-    ui::{Kept, drawn, kept, remembered},
+    ui::{Kept, drawn, kept},
     words::{Language, language, words},
 };
 
@@ -17,9 +17,8 @@ static LIST: Kept<Language, ()> = Kept::new();
 #[component]
 pub fn KeyLine() -> impl IntoView {
     let path = here();
-    let kind = remembered(move || page_kind(&path.get()));
     drawn(move || {
-        let kind = kind();
+        let kind = path.with(|path| page_kind(path));
         kept(&LINE, (language(), kind), (), |()| line(kind))
     })
 }

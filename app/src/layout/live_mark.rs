@@ -4,6 +4,7 @@ use leptos::{either::EitherOf3, prelude::*};
 
 use crate::{
     state::{Link, use_clock, use_live},
+    ui::drawn,
     words::{time::Span, words},
 };
 
@@ -12,9 +13,9 @@ use crate::{
 pub fn LiveMark() -> impl IntoView {
     let w = &words().shell;
     let (live, clock) = (use_live(), use_clock());
-    move || match (live.link(), live.heard()) {
+    drawn(move || match (live.link(), live.heard()) {
         (Link::Live, Some(heard)) if live.follows() => {
-            let ago = move || (w.live_ago)(Span::between(heard, clock.now(heard)));
+            let ago = (w.live_ago)(Span::between(heard, clock.now(heard)));
             EitherOf3::A(view! {
                 <span class="live" title=(w.live_at)(heard)>
                     {w.live}
@@ -24,5 +25,5 @@ pub fn LiveMark() -> impl IntoView {
         }
         (Link::Reconnecting | Link::Lost(_), _) => EitherOf3::B(view! { <span class="live off">{w.reconnecting}</span> }),
         _ => EitherOf3::C(view! { <span class="live off none"></span> }),
-    }
+    })
 }

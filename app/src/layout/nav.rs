@@ -8,11 +8,12 @@ use leptos::prelude::*;
 use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
+    error::UnreadError,
     model::{Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, page::OperationQuery},
     routes,
     server_fns::Asked,
     state::{Theme, here, use_live, use_theme},
-    ui::{Icon, IconName, Kept, drawn, kept},
+    ui::{Icon, IconName, Kept, awaited, drawn, erased, kept},
     words::{Language, language, number::thousands, words},
 };
 
@@ -21,15 +22,12 @@ static DRAWN: Kept<(String, Language, Theme), Viewer> = Kept::new();
 
 /// Navigation.
 #[component]
-pub fn Nav(viewer: Asked<Viewer>) -> impl IntoView {
+pub fn Nav(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
     let shown = (here().get_untracked(), language(), use_theme().get_untracked());
-    let known = move || {
+    awaited(move || {
         let shown = shown.clone();
-        Suspend::new(async move {
-            viewer.await.ok().map(|viewer| kept(&DRAWN, shown, viewer, |viewer| view! { <Known viewer=viewer.clone()/> }))
-        })
-    };
-    view! { <Transition>{drawn(known)}</Transition> }
+        async move { erased(viewer.await.ok().map(|viewer| kept(&DRAWN, shown, viewer, |viewer| view! { <Known viewer=viewer.clone()/> }))) }
+    })
 }
 
 #[component]
@@ -40,13 +38,12 @@ fn Known(viewer: Viewer) -> impl IntoView {
     let fleet = routes::fleet(&FleetQuery::default()).to_string();
     let operations = routes::operations(&OperationQuery::default()).to_string();
     let audit = routes::audit(&AuditQuery::default()).to_string();
-    let audits = Memo::new(move |_| live.viewer().map_or(reads_audit, |viewer| viewer.has(Verb::AuditRead)));
+    let audits = move || live.viewer().map_or(reads_audit, |viewer| viewer.has(Verb::AuditRead));
     let access = if viewer.has(Verb::Admin) { routes::people(&PeopleQuery::default()) } else { routes::tokens() }.to_string();
     let role = role_of(&viewer);
-    let (ensembles, open, alerts) = (viewer.ensembles, viewer.open_operations, viewer.alerts);
-    let alerts = Memo::new(move |_| Some(live.viewer().map_or(alerts, |viewer| viewer.alerts)).filter(|alerts| *alerts > 0));
-    let ensembles = Memo::new(move |_| Some(live.viewer().map_or(ensembles, |viewer| viewer.ensembles)));
-    let open = Memo::new(move |_| live.viewer().map_or(open, |viewer| viewer.open_operations));
+    let count = |of: fn(&Viewer) -> Option<u32>| Count { rendered: of(&viewer), of };
+    let (ensembles, open) = (count(|viewer| Some(viewer.ensembles)), count(|viewer| viewer.open_operations));
+    let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0));
     let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
     let views = (!viewer.views.is_empty()).then(|| {
         let all = routes::save_view(&FleetQuery::default()).to_string();
@@ -69,7 +66,7 @@ fn Known(viewer: Viewer) -> impl IntoView {
                 <Page href=routes::alerts("").to_string() icon=IconName::Bell name=w.alerts key="l" below="/alerts" count=alerts/>
                 <Page href=operations icon=IconName::Ops name=w.operations key="o" below="/operations" count=open/>
                 <Page href=routes::packages().to_string() icon=IconName::Folder name=w.packages key="k" below="/packages"/>
-                {move || audits.try_get().unwrap_or_default().then(|| view! { <Page href=audit.clone() icon=IconName::Audit name=w.audit key="a" below="/audit"/> })}
+                {drawn(move || audits().then(|| view! { <Page href=audit.clone() icon=IconName::Audit name=w.audit key="a" below="/audit"/> }))}
                 <Page href=access icon=IconName::Access name=w.access key="p" below="/access"/>
             </nav>
             {views}
@@ -109,6 +106,13 @@ fn role_of(viewer: &Viewer) -> String {
     }
 }
 
+/// A number beside a page's name: as the server rendered it, and where the stream has it.
+#[derive(Clone, Copy)]
+struct Count {
+    rendered: Option<u32>,
+    of: fn(&Viewer) -> Option<u32>,
+}
+
 #[component]
 fn Page(
     href: String,
@@ -118,13 +122,15 @@ fn Page(
     key: &'static str,
     /// Pages that stand below this one.
     below: &'static str,
-    #[prop(optional, into)] count: Signal<Option<u32>>,
+    #[prop(optional)] count: Option<Count>,
 ) -> impl IntoView {
     let path = here();
     let own = routes::below_base(&href).to_owned();
     // A reader who leaves while the page is drawn takes its signals along.
     let current = move || path.try_with(|p| *p == own || p.starts_with(below)).unwrap_or_default().then_some("page");
-    let count = move || count.try_get().flatten().map(|n| view! { <span class="count">{thousands(n.into())}</span> });
+    let live = use_live();
+    let now = move |Count { rendered, of }| live.viewer().map_or(rendered, |viewer| of(&viewer));
+    let count = drawn(move || count.and_then(now).map(|n| view! { <span class="count">{thousands(n.into())}</span> }));
     view! {
         <a href=href aria-current=current data-go=key>
             <Icon name=icon/>

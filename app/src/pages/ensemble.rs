@@ -102,6 +102,6 @@ fn announce(before: &EnsemblePage, after: &EnsemblePage, announcer: Announcer) {
     let name = format!("{}/{}", status.name.namespace, status.name.name);
     match status.health {
         Health::NoQuorum if status.underway.is_none() => announcer.alert((w.health.announce_lost)(&name)),
-        _ => announcer.say((w.health.announce)(&name, &(w.health.verdict)(status, after.now).headline)),
+        _ => announcer.say((w.health.announce)(&name, &(w.verdict)(status, after.now).headline)),
     }
 }

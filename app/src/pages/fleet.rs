@@ -29,7 +29,7 @@ use crate::{
     parts::{Forbidden, PageTitle},
     routes, server_fns,
     state::{follow, use_announcer, use_live, use_query},
-    ui::{Kept, Loaded, kept},
+    ui::{Kept, Loaded, drawn, kept},
     words::{Language, language, words},
 };
 
@@ -72,9 +72,8 @@ fn Body(
         let head = seen.get();
         if live.lost().is_some() { Head { tally: head.tally.unknown(), ..head } } else { head }
     });
-    let head = Signal::from(head);
-    let forbidden = Memo::new(move |_| {
-        head.with(|head: &Head| head.clusters.iter().map(|c| (c.name.clone(), c.forbidden.clone())).collect::<Vec<_>>())
+    let forbidden = drawn(move || {
+        head.get().clusters.into_iter().map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden/> }).collect_view()
     });
     let can_create = page.can_create;
     let empty = page.rows.is_empty().then(|| view! { <NothingShown page=(*page).clone() query=query.clone()/> });
@@ -83,7 +82,7 @@ fn Body(
         <div class="view fleet-page">
         <Alarm shown=shown.clone() again/>
         <Title head can_create/>
-        {move || forbidden.get().into_iter().map(|(cluster, missing)| view! { <Forbidden cluster missing/> }).collect_view()}
+        {forbidden}
         <Tiles head query=query.clone()/>
         <section class="panel" aria-labelledby="list">
             <h2 class="vh" id="list">{w.list}</h2>

@@ -5,7 +5,7 @@ use leptos::{prelude::*, server_fn::codec::GetUrl};
 #[cfg(feature = "ssr")]
 use crate::backend::{answer, backend};
 use crate::{
-    error::AppError,
+    error::UnreadError,
     model::{
         Shared,
         fleet::{FleetPage, FleetQuery},
@@ -15,6 +15,6 @@ use crate::{
 
 /// One page of the fleet.
 #[server(prefix = "/ui", endpoint = "list_fleet", input = GetUrl, output = Told)]
-pub async fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, AppError> {
-    answer(async { backend()?.list_fleet(query).await }.await)
+pub async fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, UnreadError> {
+    Ok(answer(async { backend()?.list_fleet(query).await }.await)?)
 }

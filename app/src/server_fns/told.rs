@@ -21,14 +21,15 @@ pub struct JsonText;
 pub type Told = Post<JsonText>;
 
 /// What a page has asked for.
-pub type Asked<T> = Resource<Result<T, AppError>, JsonText>;
+pub type Asked<T, E = AppError> = Resource<Result<T, E>, JsonText>;
 
 /// Asks, and again whenever `source` changes. The document waits for the first answer, so that it reads without scripts.
-pub fn ask<S, T, F>(source: impl Fn() -> S + Send + Sync + 'static, fetch: impl Fn(S) -> F + Send + Sync + 'static) -> Asked<T>
+pub fn ask<S, T, E, F>(source: impl Fn() -> S + Send + Sync + 'static, fetch: impl Fn(S) -> F + Send + Sync + 'static) -> Asked<T, E>
 where
     S: Clone + PartialEq + Send + Sync + 'static,
     T: Serialize + DeserializeOwned + Send + Sync + 'static,
-    F: Future<Output = Result<T, AppError>> + Send + 'static,
+    E: Serialize + DeserializeOwned + Send + Sync + 'static,
+    F: Future<Output = Result<T, E>> + Send + 'static,
 {
     Resource::new_with_options(source, fetch, true)
 }

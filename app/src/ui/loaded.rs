@@ -2,25 +2,25 @@
 
 use leptos::prelude::*;
 
-use super::{NotLoaded, Problem, drawn, erased};
+use super::{awaited, erased, failure::Failure};
 use crate::{
     server_fns::Asked,
     state::{bring_near, use_clock},
-    words::load_for_pages,
 };
 
 /// Shows a resource by `view`. `now` says by whose clock the value was made.
 #[component]
-pub fn Loaded<T, F, V>(resource: Asked<T>, now: fn(&T) -> Option<crate::model::Timestamp>, view: F) -> impl IntoView
+pub fn Loaded<T, E, F, V>(resource: Asked<T, E>, now: fn(&T) -> Option<crate::model::Timestamp>, view: F) -> impl IntoView
 where
     T: Clone + Send + Sync + 'static,
+    E: Failure,
     F: Fn(T) -> V + Clone + Send + Sync + 'static,
     V: IntoView + 'static,
 {
     let clock = use_clock();
-    let body = move || {
+    awaited(move || {
         let view = view.clone();
-        Suspend::new(async move {
+        async move {
             match resource.await {
                 Ok(value) => {
                     if let Some(now) = now(&value) {
@@ -29,10 +29,8 @@ where
                     bring_near();
                     erased(view(value))
                 }
-                Err(error) if load_for_pages().await => erased(view! { <Problem error/> }),
-                Err(_) => erased(NotLoaded()),
+                Err(error) => error.shown().await,
             }
-        })
-    };
-    view! { <Transition>{drawn(body)}</Transition> }
+        }
+    })
 }

@@ -94,6 +94,7 @@ pub(super) static PAGES: PageWords = PageWords {
     publish: publish::PUBLISH,
     replace: replace::REPLACE,
     restart: restart::RESTART,
+    verdict: verdict::verdict,
     upgrade: upgrade::UPGRADE,
     znode_change: znode_change::ZNODE_CHANGE,
     znode_compare: znode_compare::ZNODE_COMPARE,

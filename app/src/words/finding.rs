@@ -11,6 +11,8 @@ pub struct Findings {
     pub unseen: &'static str,
     /// What is so, with its evidence; a whole sentence.
     pub fact: fn(&Finding, Timestamp) -> String,
+    /// What stands between two of them.
+    pub between_facts: &'static str,
     /// What to do; empty where nothing needs doing.
     pub advice: fn(&Finding) -> &'static str,
     pub doing: &'static str,
@@ -40,4 +42,11 @@ pub struct FleetFindings {
     pub reopen: &'static str,
     pub none: &'static str,
     pub none_why: &'static str,
+}
+
+impl Findings {
+    /// The facts, one after the other.
+    pub fn facts(&self, findings: &[&Finding], now: Timestamp) -> String {
+        findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.between_facts)
+    }
 }

@@ -2,7 +2,7 @@
 
 use crate::model::{
     EnsembleName, Timestamp,
-    fleet::{ClusterState, FleetRow, Sort, Tally},
+    fleet::{ClusterState, Sort, Tally},
     operation::OperationRow,
 };
 
@@ -51,8 +51,6 @@ pub struct Fleet {
     pub serving: fn(u64) -> String,
     pub stopped: fn(u64) -> String,
     pub rows: fn(u64) -> String,
-    /// What is wrong, in the row.
-    pub why: fn(&FleetRow, Timestamp) -> String,
     /// `needs 1`: how many voters are missing for a quorum.
     pub needs: fn(u16) -> String,
     pub unknown_margin: &'static str,

@@ -1,6 +1,6 @@
 //! How an ensemble is, in one word and in sentences.
 
-use crate::model::{EnsembleStatus, Health, MemberState, Timestamp, Underway, driver::DriverKind};
+use crate::model::{Health, MemberState, Underway, driver::DriverKind};
 
 /// The verdict on an ensemble: what is so, what it means for the quorum, what is safe next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,7 +20,6 @@ pub struct HealthWords {
     pub word: fn(Health) -> &'static str,
     /// The word in its place where what is done on purpose explains it.
     pub underway: fn(Underway) -> &'static str,
-    pub verdict: fn(&EnsembleStatus, Timestamp) -> Verdict,
     pub safe: &'static str,
     pub not_safe: &'static str,
     pub member: fn(MemberState) -> &'static str,

@@ -1,7 +1,6 @@
 //! Which language a person reads: as they chose, else as their browser wishes, else English. A page has one language from its first byte on;
 //! choosing another loads it anew.
 
-#[cfg(feature = "ssr")]
 use super::{Words, en::ENGLISH, zh::CHINESE};
 
 /// The cookie that remembers a choice.
@@ -20,7 +19,6 @@ impl Language {
     pub const ALL: [Language; 2] = [Language::English, Language::Chinese];
 
     /// Its words. A browser has those of its page alone (`words/loaded.rs`).
-    #[cfg(feature = "ssr")]
     pub const fn words(self) -> &'static Words {
         match self {
             Language::English => &ENGLISH,
@@ -51,6 +49,11 @@ impl Language {
             Language::English => "english",
             Language::Chinese => "chinese",
         }
+    }
+
+    /// Its own of one for each language, in the order of [`Self::ALL`].
+    pub const fn own<T>(self, each: &[T; Self::ALL.len()]) -> &T {
+        &each[self as usize]
     }
 
     /// The language with that tag.

@@ -1,4 +1,4 @@
-//! The words in a browser. Each language has two files: one for the fleet and the frame, and one for all other pages.
+//! The words in a browser. Those of the fleet and the frame come with the program; for all other pages each language has a file.
 
 use std::{
     ops::Deref,
@@ -12,19 +12,8 @@ use leptos::{
 
 use super::{Language, PageWords, Words, en, language, zh};
 
-static FIRST: OnceLock<&'static Words> = OnceLock::new();
 static PAGES: OnceLock<&'static PageWords> = OnceLock::new();
 static PAGES_CAME: LazyLock<ArcTrigger> = LazyLock::new(ArcTrigger::new);
-
-#[wasm_split(english, wasm_split_path = leptos::wasm_split, fallible)]
-fn english() -> Result<&'static Words, SplitLoaderError> {
-    Ok(&en::ENGLISH)
-}
-
-#[wasm_split(chinese, wasm_split_path = leptos::wasm_split, fallible)]
-fn chinese() -> Result<&'static Words, SplitLoaderError> {
-    Ok(&zh::CHINESE)
-}
 
 #[wasm_split(english_pages, wasm_split_path = leptos::wasm_split, fallible)]
 fn english_pages() -> Result<&'static PageWords, SplitLoaderError> {
@@ -36,16 +25,7 @@ fn chinese_pages() -> Result<&'static PageWords, SplitLoaderError> {
     Ok(&zh::PAGES)
 }
 
-/// Fetches the first words of the document's language, and answers whether they came. Nothing may be shown before.
-pub async fn load() -> bool {
-    let words = match language() {
-        Language::English => english().await,
-        Language::Chinese => chinese().await,
-    };
-    words.map(|words| FIRST.get_or_init(|| words)).is_ok()
-}
-
-/// The same for the words of all other pages.
+/// Fetches the words of all other pages in the document's language, and answers whether they came.
 pub fn load_for_pages() -> impl Future<Output = bool> + Send {
     // A browser has one thread.
     send_wrapper::SendWrapper::new(async {
@@ -65,11 +45,6 @@ pub fn load_for_pages() -> impl Future<Output = bool> + Send {
 pub fn are_there_for_pages() -> bool {
     PAGES_CAME.track();
     PAGES.get().is_some()
-}
-
-/// The words of the person who reads.
-pub fn words() -> &'static Words {
-    FIRST.get().copied().unwrap_or_else(|| unreachable!("the words come before the page"))
 }
 
 impl Deref for Words {

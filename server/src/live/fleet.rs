@@ -5,10 +5,14 @@ mod order;
 
 use std::{collections::HashMap, hash::Hash, sync::Arc};
 
-use app::model::{
-    EnsembleName, EnsembleStatus, Health, Timestamp,
-    fleet::{Choice, ClusterState, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally},
-    operation::OperationRow,
+use app::{
+    model::{
+        EnsembleName, EnsembleStatus, Health, Timestamp,
+        finding::Finding,
+        fleet::{Choice, ClusterState, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally},
+        operation::OperationRow,
+    },
+    words::Language,
 };
 
 use filter::Filter;
@@ -32,7 +36,7 @@ pub fn page(
         tally: tally(statuses, operations),
         clusters: counted(clusters, statuses),
         facets: facets(statuses),
-        rows: shown.iter().map(|status| row(status, operations)).collect(),
+        rows: shown.iter().map(|status| explained(row(status, operations), status, now)).collect(),
         matched: matched.len() as u32,
         page,
         nearest: if matched.is_empty() { filter.nearest(statuses) } else { None },
@@ -77,9 +81,19 @@ pub fn row(status: &EnsembleStatus, operations: Operations<'_>) -> FleetRow {
         version: status.version.clone(),
         znodes: status.znodes,
         clients: status.clients,
-        findings: status.findings.iter().take(3).cloned().collect(),
+        why: Default::default(),
         operation: operation_of(status, operations).cloned(),
     }
+}
+
+/// With the two worst facts, where a person would ask for them.
+fn explained(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow {
+    if !row.needs_attention() && row.health != Health::Stopped {
+        return row;
+    }
+    let explains = |finding: &&Finding| matches!(row.health, Health::Unknown | Health::Stopped) || finding.severity().needs_attention();
+    let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
+    FleetRow { why: Language::ALL.map(|language| language.words().finding.facts(&worst, now)), ..row }
 }
 
 /// Counts by health, of everything, before any filter.

@@ -9,7 +9,7 @@ use crate::{
     },
     routes,
     state::{use_clock, use_live},
-    ui::{Mark, Shape},
+    ui::{Mark, Shape, drawn},
     words::{number::thousands, words},
 };
 
@@ -17,23 +17,21 @@ use crate::{
 #[component]
 pub fn Cluster(cluster: ClusterState) -> impl IntoView {
     let (live, clock) = (use_live(), use_clock());
-    let name = cluster.name.clone();
-    let href = routes::fleet(&FleetQuery { cluster: name.clone(), ..FleetQuery::default() }).to_string();
-    let state = Memo::new(move |_| {
+    let href = routes::fleet(&FleetQuery { cluster: cluster.name.clone(), ..FleetQuery::default() }).to_string();
+    drawn(move || {
         let heard = live.viewer().and_then(|viewer| viewer.clusters.into_iter().find(|other| other.name == cluster.name));
         let state = heard.unwrap_or_else(|| cluster.clone());
-        ClusterState { silent_since: live.lost().or(state.silent_since), ..state }
-    });
-    let shape = move || state.with(shape);
-    let count = move || state.with(|s| thousands(s.ensembles.into()));
-    let said = Memo::new(move |_| state.with(|s| (words().shell.cluster)(s, clock.now(s.silent_since.unwrap_or(Timestamp::from_ms(0))))));
-    view! {
-        <a href=href title=said>
-            {move || view! { <span data-s=shape().key()><Mark shape=shape()/></span> }}
-            <span>{name}<span class="vh">" " {said}</span></span>
-            <span class="count">{count}</span>
-        </a>
-    }
+        let state = ClusterState { silent_since: live.lost().or(state.silent_since), ..state };
+        let said = (words().shell.cluster)(&state, clock.now(state.silent_since.unwrap_or(Timestamp::from_ms(0))));
+        let (shape, title) = (shape(&state), said.clone());
+        view! {
+            <a href=href.clone() title=title>
+                <span data-s=shape.key()><Mark shape/></span>
+                <span>{state.name}<span class="vh">" " {said}</span></span>
+                <span class="count">{thousands(state.ensembles.into())}</span>
+            </a>
+        }
+    })
 }
 
 fn shape(state: &ClusterState) -> Shape {

@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::model::{
-    EnsembleName, Health, Permission, Strip, Timestamp, Underway, driver::DriverKind, finding::Finding, no_access::NoAccess,
-    operation::OperationRow,
+    EnsembleName, Health, Permission, Strip, Timestamp, Underway, driver::DriverKind, no_access::NoAccess, operation::OperationRow,
 };
 
 /// Rows on one page.
@@ -119,8 +118,8 @@ pub struct FleetRow {
     pub znodes: Option<u64>,
     /// Clients.
     pub clients: Option<u32>,
-    /// The worst findings, at most three.
-    pub findings: Vec<Finding>,
+    /// Why it needs attention or is stopped, in each language. The server words it, which spares a browser the sentences of all findings.
+    pub why: [String; 2],
     /// The running operation.
     pub operation: Option<OperationRow>,
 }
@@ -141,7 +140,7 @@ impl FleetRow {
             survives: None,
             lag: None,
             clients: None,
-            findings: Vec::new(),
+            why: Default::default(),
             ..self
         }
     }

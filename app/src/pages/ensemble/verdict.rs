@@ -16,7 +16,7 @@ use crate::{
 pub fn Verdict(shown: Shown) -> impl IntoView {
     drawn(move || {
         shown.with(|page| {
-            let said = (words().health.verdict)(&page.status, page.now);
+            let said = (words().verdict)(&page.status, page.now);
             let (headline, shape, strip) =
                 (said.headline.clone(), Shape::of(page.status.health, page.status.underway), Some(page.status.strip.clone()));
             let (members, now) = (page.status.members.clone(), page.now);
@@ -31,7 +31,7 @@ pub fn Verdict(shown: Shown) -> impl IntoView {
 #[component]
 fn Sentences(page: EnsemblePage) -> impl IntoView {
     let w = &words().health;
-    let said = (w.verdict)(&page.status, page.now);
+    let said = (words().verdict)(&page.status, page.now);
     let safe = (!said.safe.is_empty()).then(|| view! { <strong>{w.safe}</strong> " " {said.safe} " " });
     let not_safe = (!said.not_safe.is_empty()).then(|| view! { <strong>{w.not_safe}</strong> " " {said.not_safe} });
     let blocked = page.obstacles().into_iter().map(|(obstacle, actions)| match obstacle {

@@ -8,7 +8,7 @@ use crate::{
         fleet::{FleetPage, FleetQuery},
     },
     routes,
-    ui::{Empty, IconName},
+    ui::{Empty, IconName, erased},
     words::words,
 };
 
@@ -16,37 +16,45 @@ use crate::{
 #[component]
 pub fn NothingShown(page: FleetPage, query: FleetQuery) -> impl IntoView {
     let w = &words().fleet;
-    let everything = routes::fleet(&FleetQuery::default()).to_string();
+    let everything = (routes::fleet(&FleetQuery::default()).to_string(), w.clear_filter.to_owned());
     if !page.has_role {
-        return view! { <Empty icon=IconName::Lock title=w.no_role why=w.no_role_why/> }.into_any();
+        return empty(IconName::Lock, w.no_role, w.no_role_why.into(), None);
     }
     if page.clusters.is_empty() {
-        return view! { <Empty icon=IconName::Fleet title=w.no_clusters why=w.no_clusters_why/> }.into_any();
+        return empty(IconName::Fleet, w.no_clusters, w.no_clusters_why.into(), None);
     }
     let asked = |name: &str| query.cluster == name || (query.cluster.is_empty() && page.tally.all == 0);
     let silent = page.clusters.iter().filter(|cluster| asked(&cluster.name)).filter_map(|cluster| (w.silent)(cluster, page.now));
     let silent = silent.collect::<Vec<_>>().join(" ");
     if !silent.is_empty() {
-        let all = (page.tally.all > 0).then(|| view! { <a class="btn" href=everything>{w.clear_filter}</a> });
-        return view! { <Empty icon=IconName::Fleet title=w.unseen why=silent>{all}</Empty> }.into_any();
+        return empty(IconName::Fleet, w.unseen, silent, (page.tally.all > 0).then(|| links([everything])));
     }
     if page.tally.all == 0 {
         let why = (w.empty_why)(page.clusters.len() as u64);
-        return view! { <Empty icon=IconName::Fleet title=w.empty why>{page.can_create.then(|| view! { <First/> })}</Empty> }.into_any();
+        return empty(IconName::Fleet, w.empty, why, page.can_create.then(|| erased(First())));
     }
     let shape = FleetQuery { q: String::new(), sort: String::new(), dir: String::new(), page: String::new(), ..query.clone() };
     let more = shape != FleetQuery::default();
     let near = page.nearest.map(|name| {
         let href = routes::fleet(&FleetQuery { q: name.name.clone(), ..FleetQuery::default() }).to_string();
-        view! { <a class="btn" href=href>{(w.did_you_mean)(&name)}</a> }
+        (href, (w.did_you_mean)(&name))
     });
-    view! {
-        <Empty icon=IconName::Search title=w.nothing why=(w.nothing_why)(page.tally.all, query.q.trim(), more)>
-            {near}
-            <a class="btn" href=everything>{w.clear_filter}</a>
-        </Empty>
-    }
-    .into_any()
+    empty(
+        IconName::Search,
+        w.nothing,
+        (w.nothing_why)(page.tally.all, query.q.trim(), more),
+        Some(links(near.into_iter().chain([everything]))),
+    )
+}
+
+fn empty(icon: IconName, title: &'static str, why: String, ways: Option<AnyView>) -> AnyView {
+    let children = ways.map(|ways| Box::new(|| ways) as Children);
+    erased(view! { <Empty icon title why nostrip:children=children/> })
+}
+
+/// Each an address and its text.
+fn links(links: impl IntoIterator<Item = (String, String)>) -> AnyView {
+    erased(links.into_iter().map(|(href, text)| view! { <a class="btn" href=href>{text}</a> }).collect_view())
 }
 
 /// The first ensemble by one click, or by the form.

@@ -1,7 +1,7 @@
 //! Search and filters. All of it is addresses and one form, so it works without scripts and can be bookmarked.
 
-use leptos::{either::Either, prelude::*};
-use leptos_router::{NavigateOptions, components::Form, hooks::use_navigate};
+use leptos::prelude::*;
+use leptos_router::{NavigateOptions, hooks::use_navigate};
 
 use crate::{
     model::{
@@ -28,10 +28,19 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
     let shown = FleetQuery { page: String::new(), ..query.clone() };
     let save = (shown != FleetQuery::default())
         .then(|| view! { <a class="btn plain s end" href=routes::save_view(&shown).to_string()>{w.views.save}</a> });
-    let (typed, field) = (while_typed(shown), NodeRef::new());
+    let (search, field) = (searching(shown), NodeRef::<leptos::html::Input>::new());
     follow_address(field);
+    let at_once = search.clone();
+    let submit = move |ev: leptos::ev::SubmitEvent| {
+        ev.prevent_default();
+        at_once(field.get_untracked().map(|field| field.value()).unwrap_or_default());
+    };
+    let typed = move |q: String| {
+        let search = search.clone();
+        when_typed(move || search(q));
+    };
     view! {
-        <Form method="GET" action=routes::fleet(&FleetQuery::default()).to_string() attr:class="filters" attr:role="search">
+        <form method="GET" action=routes::fleet(&FleetQuery::default()).to_string() class="filters" role="search" on:submit=submit>
             <label class="find">
                 <Icon name=IconName::Search/>
                 <span class="vh">{w.search}</span>
@@ -45,17 +54,16 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
             <Facet name=w.facet.size choices=facets.sizes pick=|q| &mut q.size label=voters query/>
             <button class="vh">{w.apply}</button>
             {save}
-        </Form>
+        </form>
     }
 }
 
 /// The list follows what is typed. The way back leads to the list as it was before the first letter.
-fn while_typed(shown: FleetQuery) -> impl Fn(String) + Clone + 'static {
+fn searching(shown: FleetQuery) -> impl Fn(String) + Clone + 'static {
     let navigate = use_navigate();
     move |q: String| {
-        let (navigate, replace) = (navigate.clone(), !shown.q.is_empty());
         let wanted = routes::fleet(&FleetQuery { q, ..shown.clone() }).to_string();
-        when_typed(move || navigate(&wanted, NavigateOptions { replace, scroll: false, ..NavigateOptions::default() }));
+        navigate(&wanted, NavigateOptions { replace: !shown.q.is_empty(), scroll: false, ..NavigateOptions::default() });
     }
 }
 
@@ -109,14 +117,10 @@ fn Facet(name: &'static str, choices: Vec<Choice>, pick: Pick, label: fn(&str) -
             view! { <a href=with(&choice.value) aria-current=current><span>{label(&choice.value)}</span><span class="end dim">{thousands(choice.count.into())}</span></a> }
         })
         .collect_view();
-    let (class, icon) = if chosen.is_empty() {
-        ("chip", Either::Left(view! { <Icon name=IconName::Plus/> }))
-    } else {
-        ("chip on", Either::Right(view! { <Icon name=IconName::Down/> }))
-    };
+    let (class, icon) = if chosen.is_empty() { ("chip", IconName::Plus) } else { ("chip on", IconName::Down) };
     view! {
         <details class="facet" name="facet">
-            <summary class=class>{icon}{title}</summary>
+            <summary class=class><Icon name=icon/>{title}</summary>
             <div class="float menu"><a href=any><span>{w.any}</span></a>{links}</div>
         </details>
     }

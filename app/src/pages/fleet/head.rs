@@ -7,27 +7,27 @@ use crate::{
     model::create::CreateForm,
     routes,
     state::use_clock,
-    ui::{Icon, IconName},
+    ui::{Icon, IconName, drawn},
     words::words,
 };
 
 /// The title row.
 #[component]
-pub fn Title(head: Signal<Head>, can_create: bool) -> impl IntoView {
+pub fn Title(head: Memo<Head>, can_create: bool) -> impl IntoView {
     let w = &words().fleet;
     let clock = use_clock();
-    let reading = move || head.with(|h| (w.reading)(&h.clusters));
+    let reading = drawn(move || (w.reading)(&head.get().clusters));
     let silent = Memo::new(move |_| {
         head.with(|h| h.clusters.iter().filter_map(|cluster| (w.silent)(cluster, clock.now(h.now))).collect::<Vec<_>>().join(" "))
     });
-    let unknown = move || head.with(|h| h.operations_unknown).then(|| view! { " " {w.operations_unknown} });
+    let unknown = drawn(move || head.get().operations_unknown.then(|| view! { " " {w.operations_unknown} }));
     view! {
         <header class="stack tight">
             <div class="row">
-                <h1>{move || head.with(|h| (w.headline)(&h.tally))}</h1>
+                <h1>{drawn(move || (w.headline)(&head.get().tally))}</h1>
                 {can_create.then(create)}
             </div>
-            <p class="soft">{reading} " " {silent} {unknown}</p>
+            <p class="soft">{reading} " " {drawn(move || silent.get())} {unknown}</p>
         </header>
     }
 }

@@ -12,7 +12,7 @@ use crate::{
     routes,
     state::use_live,
     ui::{Age, Badge, Dash, Number, Shape, drawn, remembered},
-    words::words,
+    words::{language, words},
 };
 
 /// The row.
@@ -39,7 +39,7 @@ fn cells(row: &FleetRow, gone: bool, calm: bool, now: Timestamp) -> impl IntoVie
     let w = &words().fleet;
     let alarms = row.needs_attention();
     let worst = (alarms && row.health == Health::NoQuorum).then_some("down");
-    let why = if gone { w.gone.to_owned() } else { (w.why)(row, now) };
+    let why = if gone { w.gone.to_owned() } else { language().own(&row.why).clone() };
     let why = (!why.is_empty()).then(|| view! { <span class="why">{why}</span> });
     let lag = row.lag.filter(|lag| *lag > 0 && alarms).map(|_| "");
     view! {

@@ -152,7 +152,7 @@ mod tests {
             version: None,
             znodes: None,
             clients: None,
-            findings: Vec::new(),
+            why: Default::default(),
             operation: None,
         }
     }

@@ -1,6 +1,6 @@
 //! The table of the fleet, its groups and its foot.
 
-use leptos::{either::Either, prelude::*};
+use leptos::prelude::*;
 
 use super::{
     row::RowView,
@@ -12,7 +12,7 @@ use crate::{
         fleet::{FleetQuery, FleetRow, PAGE_ROWS, Sort},
     },
     routes,
-    ui::Pager,
+    ui::{Pager, drawn},
     words::words,
 };
 
@@ -112,10 +112,10 @@ fn Foot(shown: Shown, query: FleetQuery, page: u32, again: Callback<()>) -> impl
     let next = (from + here < matched).then(|| to(page + 1));
     let same = routes::fleet(&query).to_string();
     let middle = move || {
-        let text = move || match fresh.get() {
-            0 => Either::Left(w.keep_place),
-            n => Either::Right((w.new_rows)(n.into())),
-        };
+        let text = drawn(move || match fresh.get() {
+            0 => w.keep_place.to_owned(),
+            n => (w.new_rows)(n.into()),
+        });
         let sort = move |ev: leptos::ev::MouseEvent| {
             ev.prevent_default();
             again.run(());

@@ -4,25 +4,32 @@ use leptos::prelude::*;
 
 use super::shown::Head;
 use crate::{
-    model::{Health, fleet::FleetQuery},
+    model::{
+        Health,
+        fleet::{FleetQuery, Tally},
+    },
     routes,
-    ui::{Badge, Mark, Shape},
+    ui::{Badge, Mark, Shape, drawn},
     words::{number::thousands, words},
 };
 
 /// The row of counts.
 #[component]
-pub fn Tiles(head: Signal<Head>, query: FleetQuery) -> impl IntoView {
+pub fn Tiles(head: Memo<Head>, query: FleetQuery) -> impl IntoView {
+    drawn(move || tiles(&head.get().tally, &query))
+}
+
+fn tiles(tally: &Tally, query: &FleetQuery) -> impl IntoView + use<> {
     let w = &words().fleet;
     let plain = FleetQuery { health: String::new(), operation: String::new(), page: String::new(), ..query.clone() };
     let everything = query.health.is_empty() && query.operation.is_empty();
-    let healths = Health::ALL.map(|health| {
+    let healths = Health::ALL.into_iter().map(|health| {
         let href = routes::fleet(&FleetQuery { health: health.key().into(), ..plain.clone() }).to_string();
-        let shape = Shape::from(health);
+        let (shape, count) = (Shape::from(health), tally.of(health));
         let current = (query.health == health.key()).then_some("true");
         view! {
-            <a class="tile" class:zero=move || head.with(|h| h.tally.of(health) == 0) data-s=shape.key() href=href aria-current=current>
-                <b>{move || head.with(|h| thousands(h.tally.of(health).into()))}</b>
+            <a class="tile" class:zero=count == 0 data-s=shape.key() href=href aria-current=current>
+                <b>{thousands(count.into())}</b>
                 <Badge shape word=(words().health.word)(health)/>
             </a>
         }
@@ -31,12 +38,12 @@ pub fn Tiles(head: Signal<Head>, query: FleetQuery) -> impl IntoView {
     view! {
         <nav class="tiles" aria-label=w.by_health>
             <a class="tile all" href=routes::fleet(&plain).to_string() aria-current=everything.then_some("true")>
-                <b>{move || head.with(|h| thousands(h.tally.all.into()))}</b>
+                <b>{thousands(tally.all.into())}</b>
                 <span>{w.all}</span>
             </a>
-            {healths.into_iter().collect_view()}
-            <a class="tile" class:zero=move || head.with(|h| h.tally.changing == 0) data-s="busy" href=changing aria-current=(query.operation == "running").then_some("true")>
-                <b>{move || head.with(|h| thousands(h.tally.changing.into()))}</b>
+            {healths.collect_view()}
+            <a class="tile" class:zero=tally.changing == 0 data-s="busy" href=changing aria-current=(query.operation == "running").then_some("true")>
+                <b>{thousands(tally.changing.into())}</b>
                 <span class="state" data-s="busy">
                     <Mark shape=Shape::Busy/>
                     {w.changing}

@@ -64,7 +64,7 @@ fn meaning(plan: &Plan) -> String {
 
 /// What is so instead of what was planned on.
 fn newly(ground: Ground) -> String {
-    let headline = ground.now.with(|now| now.as_ref().map(|status| (words().health.verdict)(status, status.changed_at).headline));
+    let headline = ground.now.with(|now| now.as_ref().map(|status| (words().verdict)(status, status.changed_at).headline));
     (words().plan.changed_note)(headline.as_deref())
 }
 

@@ -23,6 +23,7 @@ pub const FINDINGS: Findings = Findings {
     none: "No problems found.",
     unseen: "Unknown while the members can't be reached.",
     fact,
+    between_facts: " ",
     advice,
     doing: "Do:",
     repair: "restore what the healthy members run; restarting them would spread the failed change.",

@@ -1,7 +1,6 @@
 use super::{
     super::fleet::{Facet, Fleet, Views},
     count,
-    finding::FINDINGS,
     no_access::no_access,
     time::TIME,
 };
@@ -9,7 +8,7 @@ use crate::{
     model::{
         Health, Timestamp,
         action::ActionKind,
-        fleet::{ClusterState, FleetRow, Sort, Tally},
+        fleet::{ClusterState, Sort, Tally},
         operation::OperationRow,
     },
     words::number::thousands,
@@ -78,7 +77,6 @@ pub const FLEET: Fleet = Fleet {
     serving: |n| format!("Healthy · {}", thousands(n)),
     stopped: |n| format!("Stopped · {}", thousands(n)),
     rows: |n| count(n, "ensemble", "ensembles"),
-    why,
     needs: |n| format!("{n} more needed"),
     unknown_margin: "?",
     running,
@@ -167,14 +165,6 @@ fn silent(cluster: &ClusterState, now: Timestamp) -> Option<String> {
         Some(reason) => format!("No access to {name} since {since}: {}; {unknown}.", no_access(reason)),
         None => format!("{name} has not answered since {since}; {unknown}."),
     })
-}
-
-fn why(row: &FleetRow, now: Timestamp) -> String {
-    if !row.needs_attention() && row.health != Health::Stopped {
-        return String::new();
-    }
-    let facts = row.findings.iter().filter(|f| matches!(row.health, Health::Unknown | Health::Stopped) || f.severity().needs_attention());
-    facts.take(2).map(|finding| (FINDINGS.fact)(finding, now)).collect::<Vec<_>>().join(" ")
 }
 
 fn running(operation: &OperationRow) -> String {

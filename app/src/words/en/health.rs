@@ -1,4 +1,4 @@
-use super::{super::health::HealthWords, verdict::verdict};
+use super::super::health::HealthWords;
 use crate::model::{Health, MemberState, Underway, driver::DriverKind};
 
 pub const HEALTH: HealthWords = HealthWords {
@@ -21,7 +21,6 @@ pub const HEALTH: HealthWords = HealthWords {
         Underway::Repairing => "Repairing",
         Underway::Changing => "Changing",
     },
-    verdict,
     safe: "Next:",
     not_safe: "Avoid:",
     member: |state| match state {

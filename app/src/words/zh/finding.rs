@@ -23,6 +23,7 @@ pub const FINDINGS: Findings = Findings {
     none: "一切正常。",
     unseen: "在无法联系成员期间未知。",
     fact,
+    between_facts: "",
     advice,
     doing: "处理：",
     repair: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",

@@ -1,7 +1,6 @@
 use super::{
     super::fleet::{Facet, Fleet, Views},
     count,
-    finding::FINDINGS,
     no_access::no_access,
     time::TIME,
 };
@@ -9,7 +8,7 @@ use crate::{
     model::{
         Health, Timestamp,
         action::ActionKind,
-        fleet::{ClusterState, FleetRow, Sort, Tally},
+        fleet::{ClusterState, Sort, Tally},
         operation::OperationRow,
     },
     words::number::thousands,
@@ -78,7 +77,6 @@ pub const FLEET: Fleet = Fleet {
     serving: |n| format!("正常服务 · {}", thousands(n)),
     stopped: |n| format!("已停止 · {}", thousands(n)),
     rows: |n| count(n, "个集群"),
-    why,
     needs: |n| format!("需要 {n}"),
     unknown_margin: "?",
     running,
@@ -154,14 +152,6 @@ fn silent(cluster: &ClusterState, now: Timestamp) -> Option<String> {
         Some(reason) => format!("自 {since} 起无法访问 {name}：{}；{unknown}。", no_access(reason)),
         None => format!("{name} 自 {since} 起没有应答；{unknown}。"),
     })
-}
-
-fn why(row: &FleetRow, now: Timestamp) -> String {
-    if !row.needs_attention() && row.health != Health::Stopped {
-        return String::new();
-    }
-    let facts = row.findings.iter().filter(|f| matches!(row.health, Health::Unknown | Health::Stopped) || f.severity().needs_attention());
-    facts.take(2).map(|finding| (FINDINGS.fact)(finding, now)).collect::<Vec<_>>().join("")
 }
 
 fn running(operation: &OperationRow) -> String {

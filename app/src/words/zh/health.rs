@@ -1,4 +1,4 @@
-use super::{super::health::HealthWords, verdict::verdict};
+use super::super::health::HealthWords;
 use crate::model::{Health, MemberState, Underway, driver::DriverKind};
 
 pub const HEALTH: HealthWords = HealthWords {
@@ -21,7 +21,6 @@ pub const HEALTH: HealthWords = HealthWords {
         Underway::Repairing => "修复中",
         Underway::Changing => "变更中",
     },
-    verdict,
     safe: "现在可以：",
     not_safe: "不要：",
     member: |state| match state {

@@ -26,6 +26,20 @@ fn without_a_wish_the_worst_comes_first_and_equals_by_name() {
 }
 
 #[test]
+fn a_row_that_needs_attention_says_its_two_worst_facts_in_each_language() {
+    let findings = vec![Finding::NoLeader, Finding::SingleMember, Finding::MemberLags { myid: 2, behind: 7 }, Finding::NoLeader];
+    let why = |health| {
+        let troubled = EnsembleStatus { findings: findings.clone(), ..status("a").health(health).status() };
+        page(&[Arc::new(troubled)], &FleetQuery::default(), None, vec![], Timestamp::from_ms(0)).rows.remove(0).why
+    };
+    for language in Language::ALL {
+        let facts = language.words().finding.facts(&[&findings[0], &findings[2]], Timestamp::from_ms(0));
+        assert_eq!(language.own(&why(Health::NoQuorum)), &facts);
+    }
+    assert_eq!(why(Health::Serves), ["", ""]);
+}
+
+#[test]
 fn a_search_finds_names_namespaces_pods_and_nodes_and_wants_every_word() {
     let all = || vec![status("orders"), status("search").namespace("shop").on_node("worker-7")];
     for (q, found) in [

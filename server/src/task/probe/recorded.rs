@@ -47,7 +47,7 @@ fn data_that_takes_more_than_a_third_of_the_heap_is_named_and_more_than_half_deg
         let status = status(Startup { heap_mb, ..Startup::default() });
         assert_eq!((status.health, status.lacks_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
         assert_eq!(status.findings, findings, "{heap_mb:?}");
-        let said = (ENGLISH.health.verdict)(&status, status.since);
+        let said = (ENGLISH.verdict)(&status, status.since);
         assert_eq!(said.safe == "raise the heap in the pod template.", health == Health::Degraded, "{}", said.safe);
     }
 }

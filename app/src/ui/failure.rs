@@ -1,0 +1,47 @@
+//! What a resource fails with, and how that is shown. The fleet comes without the code that reads and shows errors, and fetches it when it has one.
+
+use leptos::{
+    prelude::*,
+    wasm_split::{SplitLoaderError, wasm_split},
+};
+
+use super::{NotLoaded, Problem, erased};
+use crate::{
+    error::{AppError, UnreadError},
+    words::load_for_pages,
+};
+
+/// An error that can stand in place of a page.
+pub trait Failure: Clone + Send + Sync + 'static {
+    /// What stands there.
+    fn shown(self) -> impl Future<Output = AnyView> + Send;
+}
+
+impl Failure for AppError {
+    async fn shown(self) -> AnyView {
+        erased(view! { <Problem error=self/> })
+    }
+}
+
+impl Failure for UnreadError {
+    async fn shown(self) -> AnyView {
+        load_problems().await.map_or_else(|| erased(NotLoaded()), |show| show(&self))
+    }
+}
+
+type Show = fn(&UnreadError) -> AnyView;
+
+/// Fetches that code with the words of other pages, which it needs.
+pub async fn load_problems() -> Option<Show> {
+    let part = async { problems().await.ok() };
+    // A browser has one thread.
+    #[cfg(feature = "hydrate")]
+    let part = send_wrapper::SendWrapper::new(part);
+    let (show, has_words) = futures::future::join(part, load_for_pages()).await;
+    show.filter(|_| has_words)
+}
+
+#[wasm_split(problems, wasm_split_path = leptos::wasm_split, fallible)]
+fn problems() -> Result<Show, SplitLoaderError> {
+    Ok(|error| erased(view! { <Problem error=error.read()/> }))
+}
