@@ -33,7 +33,8 @@ told_again() {
   local name
   printf '\nWhat failed, and why:\n' >&2
   awk '/tokio-rt-worker/ { next }
-    /^ +[0-9]+\) / { print }
+    /^ +[0-9]+\) / { story = 25 }
+    story > 0 && NF { print; story-- }
     /panicked at/ && !seen[$0]++ { left = 40 }
     /^$/ { left = 0 }
     left > 0 { print; left-- }' "$1" | tail -n 150 >&2
