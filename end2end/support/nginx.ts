@@ -1,5 +1,6 @@
 // A second replica of the demo's panel below /menagerie/, behind an nginx with TLS whose location is the one in docs/install.md.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { createHash, generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
@@ -8,6 +9,11 @@ import { join } from 'node:path';
 import { expect, request } from '@playwright/test';
 
 const documented = /```nginx\n([^`]+)```/.exec(readFileSync('../docs/install.md', 'utf8'))![1];
+
+const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+const fingerprint = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' })).digest('base64');
+/** Makes Chromium trust this nginx. Where it only overlooks a bad certificate, it shakes hands twice for each connection and caches nothing. */
+export const trusting = `--ignore-certificate-errors-spki-list=${fingerprint}`;
 
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
@@ -44,7 +50,8 @@ export async function behindNginx(end: '' | '/') {
   const folder = mkdtempSync(join(tmpdir(), 'nginx-'));
   // Its workers are not root, and keep large answers here.
   chmodSync(folder, 0o755);
-  const certificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=127.0.0.1 -keyout server.key -out server.crt';
+  writeFileSync(join(folder, 'server.key'), privateKey.export({ type: 'pkcs8', format: 'pem' }));
+  const certificate = 'req -x509 -key server.key -subj /CN=127.0.0.1 -out server.crt';
   execFileSync('openssl', certificate.split(' '), { cwd: folder, stdio: 'ignore' });
   writeFileSync(join(folder, 'nginx.conf'), configuration(outer, documented.replace('127.0.0.1:8080', `127.0.0.1:${inner}${end}`)));
 

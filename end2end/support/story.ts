@@ -5,14 +5,14 @@ export const test = base.extend<{ clean: void; tolerates: RegExp }>({
   /** What a story provokes on purpose, a broken connection for one. */
   tolerates: [/^$/, { option: true }],
   clean: [
-    async ({ page, javaScriptEnabled, tolerates }, use) => {
+    async ({ page, tolerates }, use) => {
       const complaints: string[] = [];
       // Chromium also complains of a page that is meant to answer 404 or 422; the story itself looks at that status.
       const refused = new Set<string>();
       page.on('response', (r) => r.request().isNavigationRequest() && r.status() < 500 && refused.add(r.url()));
       const meant = (m: ConsoleMessage) => m.text().startsWith('Failed to load resource') && refused.has(m.location().url);
-      // Without scripts nothing uses the wasm that the page's head asks for; Chromium remarks on it after a while.
-      const unused = (m: ConsoleMessage) => javaScriptEnabled === false && m.text().includes('was preloaded using link preload');
+      // What the page's head asks for is used never without scripts, and late on a busy machine; Chromium remarks on it after three seconds.
+      const unused = (m: ConsoleMessage) => m.text().includes('was preloaded using link preload');
       const passes = (m: ConsoleMessage) => meant(m) || unused(m) || tolerates.test(m.text());
       page.on('console', (m) => ['error', 'warning'].includes(m.type()) && !passes(m) && complaints.push(`${m.type()}: ${m.text()}`));
       page.on('pageerror', (e) => complaints.push(`page error: ${e.message}`));
@@ -34,5 +34,8 @@ export const more = (page: Page) => page.locator('.ehead summary').click();
 
 /** Opens the menu behind the person's name. */
 export const you = (page: Page) => page.locator('aside .you summary').click();
+
+/** A page whose session has just ended may still ask for its stream before the next page is there. */
+export const signingOut = /status of 401/;
 
 export { expect, type Page };

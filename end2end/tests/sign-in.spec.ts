@@ -1,7 +1,7 @@
 import { person } from '../support/sign-in.ts';
-import { expect, test, you } from '../support/story.ts';
+import { expect, signingOut, test, you } from '../support/story.ts';
 
-test.use({ storageState: { cookies: [], origins: [] } });
+test.use({ storageState: { cookies: [], origins: [] }, tolerates: signingOut });
 
 test('a wrong password is said, and the name that was typed is still there', async ({ page }) => {
   await page.goto('/login?next=/audit');

@@ -1,9 +1,13 @@
 // Below a path of a shared host, behind nginx as docs/install.md has it: nothing that a page asks for or leads to lies outside that path.
-import { behindNginx } from '../support/nginx.ts';
+import { behindNginx, trusting } from '../support/nginx.ts';
 import { person } from '../support/sign-in.ts';
-import { expect, hydrated, test, you } from '../support/story.ts';
+import { expect, hydrated, signingOut, test, you } from '../support/story.ts';
 
-test.use({ storageState: { cookies: [], origins: [] }, ignoreHTTPSErrors: true });
+test.use({
+  storageState: { cookies: [], origins: [] },
+  tolerates: signingOut,
+  launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, args: [...launchOptions.args!, trusting] }),
+});
 
 for (const [end, way] of [['', 'hands the sub-path on'], ['/', 'takes the sub-path away']] as const)
   test.describe(`an nginx that ${way}`, () => {
