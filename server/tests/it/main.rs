@@ -124,6 +124,7 @@ mod support {
     pub mod provider;
     pub mod proxy;
     pub mod receivers;
+    pub mod sessions;
     pub mod shell;
     pub mod silent;
     pub mod wire;

@@ -1,32 +1,16 @@
 //! A write whose answer is lost: another session sees what became of it.
 
-use std::time::Duration;
-
 use app::model::{EnsembleName, znode::ZnodePath, znode_change::ZnodeMode};
-use server::zk::{
-    Browsing,
-    session::{Host, Hosts, KnownAs, Opening, Session},
-    znodes::Write,
-};
-use tokio::time::sleep;
+use server::zk::{Browsing, session::Session, znodes::Write};
 
 use crate::support::{
     member_wire::{Mode, Wire},
     members::Members,
+    sessions::{hosts, opened},
 };
 
 pub async fn session(address: std::net::SocketAddr) -> Session {
-    let name = EnsembleName::new("test", "it", "orders");
-    let hosts = vec![Host { pod: address.to_string(), address, by_tls: false, reads_many: true }];
-    let open = async || Opening { hosts: Hosts { hosts: hosts.clone(), keep: Box::new(()) }, logins: Vec::new() };
-    // A busy machine answers late.
-    for _ in 0..20 {
-        if let Ok(session) = Browsing::default().sessions.get(&name, KnownAs::default(), open).await {
-            return session;
-        }
-        sleep(Duration::from_millis(500)).await;
-    }
-    panic!("no session through {address}")
+    opened(&Browsing::default(), &EnsembleName::new("test", "it", "orders"), || hosts(&[address])).await
 }
 
 #[tokio::test]

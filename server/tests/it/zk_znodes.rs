@@ -5,7 +5,7 @@ use std::time::Duration;
 use app::model::{EnsembleName, znode::ZnodePath};
 use server::zk::{
     Browsing,
-    session::{Host, Hosts, KnownAs, Opening, Session},
+    session::{KnownAs, Session},
     znodes::{ReadError, Step, Told, Walk},
 };
 use tokio::time::{Instant, timeout};
@@ -14,6 +14,7 @@ use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 use crate::support::{
     member_wire::{self as wire, Wire},
     members::{Members, connector},
+    sessions::{hosts, opened},
 };
 
 fn path(text: &str) -> ZnodePath {
@@ -24,17 +25,12 @@ fn orders() -> EnsembleName {
     EnsembleName::new("test", "it", "orders")
 }
 
-fn hosts(addresses: &[std::net::SocketAddr]) -> Opening {
-    let host = |address: &std::net::SocketAddr| Host { pod: address.to_string(), address: *address, by_tls: false, reads_many: true };
-    Opening { hosts: Hosts { hosts: addresses.iter().map(host).collect(), keep: Box::new(()) }, logins: Vec::new() }
-}
-
 async fn writer(members: &Members) -> Client {
     connector().connect(&members.addresses[0].to_string()).await.unwrap()
 }
 
 async fn reader(browsing: &Browsing, members: &Members) -> Session {
-    browsing.sessions.get(&orders(), KnownAs::default(), async || hosts(&members.addresses)).await.unwrap()
+    opened(browsing, &orders(), || hosts(&members.addresses)).await
 }
 
 #[tokio::test]
@@ -115,9 +111,7 @@ async fn one_session_serves_all_and_a_broken_one_is_made_anew_through_another_me
     let members = Members::shared().await;
     let wire = Wire::before(members.addresses[0]).await;
     let browsing = Browsing::default();
-    let through = [wire.address, members.addresses[1]];
-    let first = browsing.sessions.get(&orders(), KnownAs::default(), async || hosts(&through)).await.unwrap();
-    assert_eq!(first.pod, wire.address.to_string());
+    let first = opened(&browsing, &orders(), || hosts(&[wire.address])).await;
     let second = browsing.sessions.get(&orders(), KnownAs::default(), async || panic!("a second session was opened")).await.unwrap();
     assert!(second.stat(&ZnodePath::root()).await.is_ok());
 
@@ -131,7 +125,7 @@ async fn one_session_serves_all_and_a_broken_one_is_made_anew_through_another_me
     };
     let broken = timeout(Duration::from_secs(60), lost).await.expect("a session without a wire is lost");
     assert!(matches!(broken, ReadError::Lost(_)), "{broken:?}");
-    let third = browsing.sessions.get(&orders(), KnownAs::default(), async || hosts(&through)).await.unwrap();
+    let third = opened(&browsing, &orders(), || hosts(&[wire.address, members.addresses[1]])).await;
     assert_eq!(third.pod, members.addresses[1].to_string());
     assert!(third.stat(&ZnodePath::root()).await.is_ok());
 }
@@ -182,9 +176,12 @@ async fn a_walk_meets_every_znode_once_in_order_also_in_pieces_and_from_old_serv
     let root = path(&root);
     assert_eq!(walked(&new, &root, usize::MAX).await, paths);
     assert_eq!(walked(&new, &root, 7).await, paths);
-    let mut old = hosts(&members.addresses);
-    old.hosts.hosts.iter_mut().for_each(|host| host.reads_many = false);
-    let old = browsing.sessions.get(&EnsembleName::new("test", "it", "old"), KnownAs::default(), async || old).await.unwrap();
+    let old = || {
+        let mut old = hosts(&members.addresses);
+        old.hosts.hosts.iter_mut().for_each(|host| host.reads_many = false);
+        old
+    };
+    let old = opened(&browsing, &EnsembleName::new("test", "it", "old"), old).await;
     assert_eq!(walked(&old, &root, usize::MAX).await, paths);
     assert_eq!((new.count(&root).await, old.count(&root).await), (Some(401), None));
 }
