@@ -10,6 +10,7 @@ use flate2::{
     Compression,
     bufread::{DeflateDecoder, DeflateEncoder},
 };
+use rmp::decode::{read_array_len, read_int};
 
 /// The step in milliseconds, and lines with the number of their metric.
 type Stored = (i64, Vec<(u8, MyId, Vec<Option<i64>>)>);
@@ -41,17 +42,42 @@ impl PackedSeries {
     pub(super) fn unpack(&self) -> Option<Series> {
         let mut plain = Vec::new();
         DeflateDecoder::new(&self.bytes[..]).read_to_end(&mut plain).ok()?;
-        let (step_ms, lines) = rmp_serde::from_slice::<Stored>(&plain).ok().filter(|(step_ms, _)| *step_ms >= 1_000)?;
-        let lines = lines.into_iter().filter_map(|(metric, myid, differences)| {
-            let mut last = 0_i64;
-            let values = differences.into_iter().map(|difference| {
-                last = last.saturating_add(difference?);
-                u32::try_from(last).ok()
-            });
-            Some(Line { metric: *Metric::ALL.get(usize::from(metric))?, myid, values: values.collect() })
-        });
-        Some(Series { lines: lines.collect(), ..Series::new(self.span.start, self.span.end.ms() - self.span.start.ms(), step_ms) })
+        let rest = &mut &plain[..];
+        read_array_len(rest).ok().filter(|fields| *fields == 2)?;
+        let step_ms = read_int(rest).ok().filter(|step_ms| *step_ms >= 1_000)?;
+        let mut series = Series::new(self.span.start, self.span.end.ms() - self.span.start.ms(), step_ms);
+        for _ in 0..read_array_len(rest).ok()? {
+            read_array_len(rest).ok().filter(|fields| *fields == 3)?;
+            let (metric, myid, values) = (read_int::<usize, _>(rest).ok()?, read_int(rest).ok()?, read_values(rest)?);
+            series.lines.extend(Metric::ALL.get(metric).map(|&metric| Line { metric, myid, values }));
+        }
+        Some(series)
     }
+}
+
+/// The values of one line. A week has a million of them, which is too many for serde.
+fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
+    const NIL: i8 = 0xc0_u8.cast_signed();
+    let count = read_array_len(rest).ok().map(|count| count as usize).filter(|count| *count <= rest.len())?;
+    let (mut values, mut last) = (vec![None; count], 0_i64);
+    for value in &mut values {
+        let (first, after) = rest.split_first()?;
+        let difference = match first.cast_signed() {
+            NIL => {
+                *rest = after;
+                continue;
+            }
+            // MessagePack's fixints are their own value.
+            small @ -32.. => {
+                *rest = after;
+                small.into()
+            }
+            _ => read_int(rest).ok()?,
+        };
+        last = last.saturating_add(difference);
+        *value = u32::try_from(last).ok();
+    }
+    Some(values)
 }
 
 #[cfg(test)]
