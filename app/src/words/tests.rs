@@ -44,6 +44,9 @@ fn the_fleet_names_the_worst_first() {
     assert_eq!(headline([0, 0, 0, 0, 5, 0]), "All 5 ensembles are healthy");
     assert_eq!(headline([0, 0, 0, 5, 0, 0]), "All 5 ensembles are unknown");
     assert_eq!(headline([0, 0, 0, 0, 1, 0]), "Your ensemble is healthy");
+    assert_eq!(headline([0, 0, 0, 0, 4, 2]), "2 ensembles are stopped; the others are healthy");
+    assert_eq!(headline([0, 0, 0, 0, 0, 1]), "1 ensemble is stopped");
+    assert_eq!(headline([0, 0, 0, 1, 3, 1]), "1 ensemble is unknown; the others are healthy or stopped");
     assert_eq!(headline([0; 6]), "No ensembles known");
 }
 

@@ -125,14 +125,18 @@ fn headline(tally: &Tally) -> String {
     let degraded = tally.of(Health::Degraded);
     let unknown = tally.of(Health::Unknown);
     let underway = tally.underway();
+    let stopped = tally.of(Health::Stopped);
+    let others = if stopped > 0 { "the others are healthy or stopped" } else { "the others are healthy" };
     let ensembles = |n: u32| count(n, "ensemble", "ensembles");
     match (none, risk) {
         (0, 0) if degraded > 0 => format!("{} {} degraded; none is at risk", ensembles(degraded), is(degraded)),
         (0, 0) if unknown > 1 && unknown == tally.all => format!("All {} are unknown", ensembles(unknown)),
-        (0, 0) if unknown > 0 => format!("{} {} unknown; the others are healthy", ensembles(unknown), is(unknown)),
+        (0, 0) if unknown > 0 => format!("{} {} unknown; {others}", ensembles(unknown), is(unknown)),
         (0, 0) if tally.all == 0 => "No ensembles known".into(),
         (0, 0) if underway == tally.all => format!("{} {} being changed", ensembles(underway), is(underway)),
-        (0, 0) if underway > 0 => format!("{} {} being changed; the others are healthy", ensembles(underway), is(underway)),
+        (0, 0) if underway > 0 => format!("{} {} being changed; {others}", ensembles(underway), is(underway)),
+        (0, 0) if stopped == tally.all => format!("{} {} stopped", ensembles(stopped), is(stopped)),
+        (0, 0) if stopped > 0 => format!("{} {} stopped; the others are healthy", ensembles(stopped), is(stopped)),
         (0, 0) => {
             if tally.all == 1 {
                 "Your ensemble is healthy".into()

@@ -125,14 +125,18 @@ fn headline(tally: &Tally) -> String {
     let degraded = tally.of(Health::Degraded);
     let unknown = tally.of(Health::Unknown);
     let underway = tally.underway();
+    let stopped = tally.of(Health::Stopped);
+    let others = if stopped > 0 { "其余正常服务或已停止" } else { "其余正常服务" };
     let ensembles = |n: u32| count(n, "个集群");
     match (none, risk) {
         (0, 0) if degraded > 0 => format!("{}降级；再有一次故障也不会停止服务", ensembles(degraded)),
         (0, 0) if unknown > 1 && unknown == tally.all => format!("全部 {}状态未知", ensembles(unknown)),
-        (0, 0) if unknown > 0 => format!("{}状态未知；其余正常服务", ensembles(unknown)),
+        (0, 0) if unknown > 0 => format!("{}状态未知；{others}", ensembles(unknown)),
         (0, 0) if tally.all == 0 => "没有已知的集群".into(),
         (0, 0) if underway == tally.all => format!("{}按计划变更中", ensembles(underway)),
-        (0, 0) if underway > 0 => format!("{}按计划变更中，其余正常服务", ensembles(underway)),
+        (0, 0) if underway > 0 => format!("{}按计划变更中，{others}", ensembles(underway)),
+        (0, 0) if stopped == tally.all => format!("{}已停止", ensembles(stopped)),
+        (0, 0) if stopped > 0 => format!("{}已停止；其余正常服务", ensembles(stopped)),
         (0, 0) if tally.all == 1 => "唯一的集群正常服务".into(),
         (0, 0) => format!("全部 {}正常服务", ensembles(tally.all)),
         (0, n) => format!("{}再有一次故障就会停止服务", ensembles(n)),
