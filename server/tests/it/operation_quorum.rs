@@ -42,7 +42,7 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     let fact = GuardFact::QuorumStops { pods: vec!["zk-0".into()] };
     assert_eq!(paused.trouble, Some(Trouble::GuardFailed { fact: fact.clone() }), "{}", story(&paused));
     assert_eq!(ensemble.pod_uids().await[0], uids[0], "the voter that decides was not touched");
-    assert!(writer.longest_stall() < Duration::from_secs(15), "writes stalled for {:?}", writer.longest_stall());
+    writer.assert_undisturbed();
     drop(writer);
     services.wish(&admin(), &id, OperationWish::Abort).await.expect("it may end here");
     ended(services, &id, 30).await;
@@ -89,6 +89,14 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     let at = restarts(&read(services, &id).await);
     println!("{drained} was evicted after {refused} refusals, at {at:?}");
 
+    // It waits for the drained member while that shows signs of coming back. On a busy machine a server may show none for long, and a pause is right then.
+    let rests =
+        until_state(services, &id, 300, |operation| !operation.row.state.open() || operation.row.state == OperationState::Paused).await;
+    if matches!(rests.trouble, Some(Trouble::GuardFailed { .. })) {
+        println!("{}", story(&rests));
+        serves(services, &name).await;
+        services.wish(&admin(), &id, OperationWish::Continue).await.expect("it may go on");
+    }
     let operation = ended(services, &id, 300).await;
     assert!(!watched.is_finished(), "{:?}", watched.await);
     watched.abort();

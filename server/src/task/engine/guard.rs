@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use app::model::{
     MyId,
-    finding::DownCause,
     operation::{Condition, Trouble},
     plan::{GuardFact, restart},
 };
@@ -16,6 +15,7 @@ use super::{
     eyes::Eyes,
     halt::Halt,
     look::Look,
+    margin,
     run::Run,
     scale,
 };
@@ -79,7 +79,7 @@ pub(super) async fn pass(run: &mut Run<'_>, target: Target) -> Result<(), Halt> 
             // The record had to wait, and what members said before it did is old.
             eyes = Eyes::open();
         }
-        if obstacle.as_ref().is_some_and(is_ending) {
+        if obstacle.as_ref().zip(look.as_ref()).is_some_and(|(fact, look)| will_pass(fact, look)) {
             until = run.deadline.min(Instant::now() + PATIENCE);
         }
         if !passes && Instant::now() >= until {
@@ -104,9 +104,9 @@ pub(super) async fn allows(run: &mut Run<'_>) -> Result<(), Halt> {
     }
 }
 
-/// A voter whose pod is ending has its grace period before it can come back: somebody drains its node.
-fn is_ending(fact: &GuardFact) -> bool {
-    matches!(fact, GuardFact::VoterDown { cause: Some(DownCause::Terminating), .. })
+/// A voter whose pod is being replaced cannot be back before the next one has started: somebody drains its node.
+fn will_pass(fact: &GuardFact, look: &Look) -> bool {
+    matches!(fact, GuardFact::VoterDown { myid, .. } if look.member(*myid).is_some_and(margin::is_being_replaced))
 }
 
 /// The first guard in the way: those of the plan; that the quorum stays with those who remain, unless the plan said that it goes; and, unless a member

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use app::model::{
-    MemberState, MyId,
+    Member, MemberState, MyId,
+    member::PodFacts,
     operation::Trouble,
     plan::{self, GuardFact, Intent, Step},
 };
@@ -11,9 +12,10 @@ use tokio::time::Instant;
 
 use super::{halt::Halt, look::Look, run::Run};
 
-/// A voter that does not answer for longer than this is lost.
+/// A voter that shows no sign of coming back for longer than this is lost.
 const LOST_AFTER: Duration = Duration::from_secs(20);
-/// One that starts, looks for the leader or copies its data may come back by itself, and nobody knows how long that takes: it has all the time of the step but this.
+/// One whose pod is being replaced, or that looks for the leader or copies its data, may come back by itself, and nobody knows how long that takes: it has
+/// all the time of the step but this.
 const BEFORE_THE_END: Duration = Duration::from_secs(5);
 /// A watch that was just opened may not have told everything yet.
 const GONE_AFTER: Duration = Duration::from_secs(10);
@@ -91,20 +93,54 @@ impl Run<'_> {
             self.lost_since = None;
             return Ok(());
         };
-        // One whose pod is ending has its grace period first: somebody drains its node, and it comes back.
-        if lost.state.serves() {
-            self.lost_since = None;
-            return Ok(());
-        }
-        let since = *self.lost_since.get_or_insert_with(Instant::now);
-        let until = match lost.state {
-            MemberState::NotServing | MemberState::Starting => self.deadline - BEFORE_THE_END,
-            _ => since + LOST_AFTER,
-        };
-        if Instant::now() < until {
+        if !is_given_up(lost, &mut self.lost_since, self.deadline, Instant::now()) {
             return Ok(());
         }
         self.lost_since = None;
         Err(Halt::Guarded(Trouble::GuardFailed { fact: GuardFact::VoterDown { myid: lost.myid, cause: None } }))
+    }
+}
+
+/// Whether its pod is ending, or the next one is being set up or starts, as after a drain.
+pub(super) fn is_being_replaced(member: &Member) -> bool {
+    let is_in_between = |pod: &PodFacts| pod.terminating || pod.phase == "Pending" && pod.reason.is_none();
+    member.state == MemberState::Starting || member.facts.as_ref().is_some_and(is_in_between)
+}
+
+/// Whether a voter that is out is no longer waited for. `since` keeps when its last sign of coming back ended.
+fn is_given_up(member: &Member, since: &mut Option<Instant>, deadline: Instant, now: Instant) -> bool {
+    let is_coming = is_being_replaced(member) || member.state == MemberState::NotServing;
+    *since = if is_coming { None } else { since.or(Some(now)) };
+    now + BEFORE_THE_END >= deadline || since.is_some_and(|since| now >= since + LOST_AFTER)
+}
+
+#[cfg(test)]
+mod tests {
+    use MemberState::{Down, Follower, NotServing, Starting, Unknown};
+
+    use super::{super::conditions::tests::look, *};
+
+    /// The second at which a voter is given up that goes through these states, each for so many seconds, in a step of 300 s.
+    fn given_up_after(story: &[(u64, MemberState, &PodFacts)]) -> Option<u64> {
+        let (member, began, mut since) = (look().status.members[2].clone(), Instant::now(), None);
+        let seconds = story.iter().flat_map(|(seconds, state, pod)| (0..*seconds).map(move |_| (*state, Some((*pod).clone()))));
+        let at = |second| began + Duration::from_secs(second);
+        (0..).zip(seconds).find_map(|(second, (state, facts))| {
+            is_given_up(&Member { state, facts, ..member.clone() }, &mut since, at(300), at(second)).then_some(second)
+        })
+    }
+
+    #[test]
+    fn a_voter_that_is_drained_is_waited_for_and_one_that_stays_away_is_not() {
+        let running = PodFacts { phase: "Running".into(), ..PodFacts::default() };
+        let ending = PodFacts { terminating: true, ..running.clone() };
+        let pending = PodFacts { phase: "Pending".into(), ..PodFacts::default() };
+        let unplaced = PodFacts { reason: Some("Unschedulable".into()), ..pending.clone() };
+        let drained = [(5, Follower, &ending), (25, Down, &ending), (40, Down, &pending), (30, Starting, &running)];
+        let slow_to_join = [(5, Unknown, &running), (30, NotServing, &running), (5, Unknown, &running)];
+        assert_eq!(given_up_after(&[&drained[..], &slow_to_join].concat()), None);
+        assert_eq!(given_up_after(&[(300, Unknown, &running)]), Some(20));
+        assert_eq!(given_up_after(&[(30, Down, &ending), (270, Down, &unplaced)]), Some(50));
+        assert_eq!(given_up_after(&[(10, Down, &running), (10, Starting, &running)].repeat(15)), Some(295));
     }
 }

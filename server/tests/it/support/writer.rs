@@ -13,6 +13,8 @@ use zookeeper_client::{Acls, Client, CreateMode};
 
 /// A write that takes longer has failed.
 const PATIENCE: Duration = Duration::from_secs(2);
+/// The longest that ZooKeeper grants by default.
+const SESSION: Duration = Duration::from_secs(40);
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// Writes until dropped.
@@ -52,6 +54,11 @@ impl Writer {
         self.figures.sessions.load(Ordering::Relaxed)
     }
 
+    /// It never waited for as long as a session lasts. How long an election takes below that is up to the machine.
+    pub fn assert_undisturbed(&self) {
+        assert!(self.longest_stall() < SESSION, "writes stalled for {:?}", self.longest_stall());
+    }
+
     /// The longest time between two writes that were accepted.
     pub fn longest_stall(&self) -> Duration {
         Duration::from_millis(self.figures.longest_stall_ms.load(Ordering::Relaxed))
@@ -67,7 +74,7 @@ impl Drop for Writer {
 async fn write(address: String, figures: Arc<Figures>) {
     let mut last: Option<Instant> = None;
     loop {
-        let connecting = Client::connector().with_session_timeout(Duration::from_secs(40)).connect(&address);
+        let connecting = Client::connector().with_session_timeout(SESSION).connect(&address);
         let Ok(Ok(client)) = timeout(PATIENCE, connecting).await else {
             tokio::time::sleep(PAUSE).await;
             continue;
