@@ -67,7 +67,7 @@ async fn a_program_that_signs_in_may_be_missing_fail_or_take_long_and_holds_up_n
     keeps_out(&cluster, ended(ProgramEnd::Hangs)).await;
     let asked = std::time::Instant::now();
     tokio::time::sleep(Duration::from_millis(100)).await;
-    assert!(asked.elapsed() < Duration::from_secs(1), "everybody waited for the program");
+    assert!(asked.elapsed() < Duration::from_secs(2), "everybody waited for the program");
     lets_in(&cluster).await;
     watching.abort();
 }

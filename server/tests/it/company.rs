@@ -106,8 +106,9 @@ async fn a_provider_that_is_away_throws_nobody_out_and_one_that_knows_somebody_n
         "what it says of itself is known"
     );
     tokio::time::sleep(Duration::from_secs(12)).await;
+    let trouble = || panel.panel.services.accounts.company().unwrap().trouble();
+    panel.until("it was asked in vain", async || trouble().is_some_and(|trouble| trouble.contains("no answer"))).await;
     assert!(is_in().await, "it could not be asked about her");
-    assert!(panel.panel.services.accounts.company().unwrap().trouble().is_some_and(|trouble| trouble.contains("no answer")));
 
     // It comes back with other keys and without any memory of her session.
     provider.again().await;

@@ -125,7 +125,7 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
     assert!(operation.elections <= 2, "{}", story(&operation));
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
-    assert!(writer.longest_stall() < Duration::from_secs(20), "writes stalled for {:?}", writer.longest_stall());
+    writer.assert_undisturbed();
     drop(writer);
 
     // The operator writes its ConfigMap from its object, and restarts nothing.

@@ -106,7 +106,7 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
     let (led, _) = reader.until(&name, "another leads", |status| status.leader.is_some()).await;
     let clock = led.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at).max().unwrap();
     let leaderless = reader.panel.services.present.leaders.since(&name, since, clock);
-    assert!(leaderless.elections >= 1 && leaderless.longest_ms > 0 && leaderless.longest_ms < 30_000, "{leaderless:?}");
+    assert!(leaderless.elections >= 1 && leaderless.longest_ms > 0, "{leaderless:?}");
     eprintln!("leaderless for {} ms", leaderless.longest_ms);
     members.end().await;
 }

@@ -122,7 +122,7 @@ async fn a_pod_template_is_written_once_and_every_pod_has_it_the_leader_last() {
     }
     assert_eq!(writer.sessions(), 1, "the client kept its session");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
-    assert!(writer.longest_stall() < Duration::from_secs(15), "writes stalled for {:?}", writer.longest_stall());
+    writer.assert_undisturbed();
 
     // The same once more would change nothing.
     let again = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
@@ -164,7 +164,7 @@ async fn one_that_no_node_takes_stops_at_the_first_member_and_the_way_back_leave
     assert_eq!(after.iter().filter(|uid| before.contains(uid)).count(), 2, "who never had it is left alone: {}", story(&operation));
     assert!(operation.steps.iter().all(|record| record.state == StepState::Done));
     assert_eq!(operation.elections, 0, "{}", story(&operation));
-    assert!(writer.longest_stall() < Duration::from_secs(15), "writes stalled for {:?}", writer.longest_stall());
+    writer.assert_undisturbed();
 }
 
 #[tokio::test(flavor = "multi_thread")]

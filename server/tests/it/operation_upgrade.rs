@@ -1,8 +1,6 @@
 //! Changing ZooKeeper's version in an ensemble of our own making: the image is written once, members are restarted one by one, the leader last,
 //! while a client writes all the time.
 
-use std::time::Duration;
-
 use app::{
     error::AppError,
     model::{
@@ -93,7 +91,7 @@ async fn an_upgrade_takes_the_leader_last_and_every_member_answers_the_new_versi
     assert_eq!(operation.elections, 1, "one election, for the leader: {}", story(&operation));
     assert_eq!(versions(services, &name), ["3.9.4"; 3]);
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
-    assert!(writer.longest_stall() < Duration::from_secs(15), "writes stalled for {:?}", writer.longest_stall());
+    writer.assert_undisturbed();
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 
     let set = ensemble.stateful_sets().get(NAME).await.unwrap();

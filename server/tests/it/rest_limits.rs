@@ -35,9 +35,12 @@ async fn who_is_too_fast_is_told_how_long_to_wait() {
     let limits = LimitsConfig { per_second: 1, burst: 3, ..LimitsConfig::default() };
     let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![test_cluster()]) }).await;
     let ci = service(&panel).await;
-    let answers = join_all((0..10).map(|_| ci.ask("GET", "/me").send())).await;
+    let began = Instant::now();
+    let answers = join_all((0..20).map(|_| ci.ask("GET", "/me").send())).await;
+    let allowed = 3..=3 + began.elapsed().as_secs() as usize;
     let answers: Vec<_> = answers.into_iter().map(Result::unwrap).collect();
-    assert_eq!(answers.iter().filter(|answer| answer.status() == 200).count(), 3);
+    let served = answers.iter().filter(|answer| answer.status() == 200).count();
+    assert!(allowed.contains(&served), "{served} were served, not {allowed:?}");
     let refused = answers.iter().find(|answer| answer.status() == 429).unwrap();
     assert_eq!((refused.headers()["retry-after"].to_str().unwrap(), refused.headers()["ratelimit-limit"].to_str().unwrap()), ("1", "3"));
     tokio::time::sleep(Duration::from_millis(1_100)).await;

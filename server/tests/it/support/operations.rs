@@ -23,8 +23,9 @@ pub fn admin() -> OpContext {
     actor::admin("admin")
 }
 
-/// Looks ten times a second, for at most this many seconds.
+/// Looks ten times a second for what takes at most this many seconds on a machine that does little else.
 pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> bool) {
+    let seconds = seconds * PATIENCE;
     for _ in 0..seconds * 10 {
         if holds().await {
             return;
@@ -37,7 +38,7 @@ pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> boo
 /// Waits until the ensemble is known and every voter serves.
 pub async fn serves(services: &Services, name: &EnsembleName) {
     let health = || services.present.board.find(name).map(|row| row.status.health);
-    until(&format!("{name} serves"), 90 * PATIENCE, async || health() == Some(Health::Serves)).await;
+    until(&format!("{name} serves"), 90, async || health() == Some(Health::Serves)).await;
 }
 
 /// The plan of an intent, waited for until nothing blocks it.

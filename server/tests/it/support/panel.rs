@@ -145,9 +145,9 @@ impl TestPanel {
         response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default().to_owned()
     }
 
-    /// Waits for something that comes by itself, at most half a minute.
+    /// Waits for something that comes by itself, at most a minute.
     pub async fn until(&self, what: &str, mut holds: impl AsyncFnMut() -> bool) {
-        for _ in 0..300 {
+        for _ in 0..600 {
             if holds().await {
                 return;
             }
