@@ -33,8 +33,8 @@ impl Services {
     /// The page.
     pub async fn open_timeline(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
         let window = self.window(cx, name, query).await?;
-        let entries = self.page_of(name, &window, query).await?;
-        let (series, lacks_prometheus) = self.filled(name, window).await?;
+        let (entries, (series, lacks_prometheus)) =
+            tokio::try_join!(self.page_of(name, &window, query), self.filled(name, window.clone()))?;
         let mut yesterday = Vec::new();
         if series.step_ms * POINTS <= DAY {
             let earlier = self.store.read_series(name, Series { from: series.from.plus_ms(-DAY), lines: Vec::new(), ..series }).await?;

@@ -120,14 +120,29 @@ impl Series {
 
     /// Takes in what a finer or coarser series has of its time.
     pub fn merge(&mut self, other: &Self) {
-        let touched: Vec<_> = (0..other.points).map(|point| self.touched(other.at(point), other.step_ms)).collect();
+        let runs = self.runs(other);
         for line in &other.lines {
-            let mut taken = line.values.iter().zip(&touched).filter(|(value, points)| value.is_some() && !points.is_empty()).peekable();
+            let peak_of = |theirs: &Range<usize>| line.values.get(theirs.clone())?.iter().flatten().copied().max();
+            let mut taken = runs.iter().filter_map(|(theirs, own)| Some((peak_of(theirs)?, own.clone()))).peekable();
             if taken.peek().is_some() {
                 let peaks = self.values(line.metric, line.myid);
-                taken.for_each(|(value, points)| peaks[points.clone()].iter_mut().for_each(|peak| *peak = (*value).max(*peak)));
+                taken.for_each(|(value, own)| peaks[own].iter_mut().for_each(|peak| *peak = Some(value).max(*peak)));
             }
         }
+    }
+
+    /// Neighbouring points of another series that touch the same points of this one, with those.
+    fn runs(&self, other: &Self) -> Vec<(Range<usize>, Range<usize>)> {
+        let mut runs: Vec<(Range<usize>, Range<usize>)> = Vec::new();
+        for point in 0..other.points {
+            let own = self.touched(other.at(point), other.step_ms);
+            match runs.last_mut() {
+                Some((theirs, same)) if *same == own => theirs.end += 1,
+                _ if own.is_empty() => {}
+                _ => runs.push((point..point + 1, own)),
+            }
+        }
+        runs
     }
 
     /// Takes from a series of the same intervals what this one lacks.
