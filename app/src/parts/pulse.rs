@@ -11,7 +11,7 @@ use crate::{
     },
     routes, server_fns,
     state::{follow, use_live},
-    ui::{Badge, Shape, drawn},
+    ui::{Badge, Shape, awaited},
     words::words,
 };
 
@@ -28,8 +28,7 @@ pub struct Watched {
 #[component]
 pub fn EnsemblePulse(name: EnsembleName, #[prop(optional)] znode: Option<Watched>) -> impl IntoView {
     let page = server_fns::ask(move || name.clone(), server_fns::get_ensemble);
-    let beating = move || Suspend::new(async move { page.await.ok().map(|page| view! { <Beating page znode/> }.into_any()) });
-    view! { <Transition>{drawn(beating)}</Transition> }
+    awaited(move || async move { page.await.ok().map(|page| view! { <Beating page znode/> }).into_any() })
 }
 
 #[component]
