@@ -177,7 +177,7 @@ pub struct ProbeMemory {
     pub last: Option<(Timestamp, Answer)>,
     /// Whether it served when it was last asked, or has left just one question unanswered since.
     pub is_undoubted: bool,
-    /// When it last answered that it does not serve.
+    /// When it last answered that it does not serve, unless it has served since.
     pub not_serving_at: Option<Timestamp>,
     /// The mode in the newest answer of a serving member.
     pub mode: Option<Mode>,
@@ -212,7 +212,7 @@ impl ProbeMemory {
         self.belong_to(pod_uid);
         self.patience_ms = patience_ms;
         if let Answer::Serving { mode, srvr } = &answer {
-            self.mode = Some(*mode);
+            (self.mode, self.not_serving_at) = (Some(*mode), None);
             self.trail.retain(|(then, _)| then.plus_ms(TRAIL_MS) >= at);
             self.trail.push((at, srvr.zxid));
             self.srvr = Some(Seen { value: srvr.clone(), at, from });

@@ -7,7 +7,6 @@ use app::{
     words::ENGLISH,
 };
 use kube::api::DeleteParams;
-use serde_json::json;
 use server::{
     clock::Clock,
     config::{AlertsConfig, ReceiverKind},
@@ -20,14 +19,10 @@ use crate::support::{
     node::{self, Refused},
     operations::{admin, serves, until},
     panel::{TestPanel, config, test_cluster},
-    people::program,
     postgres::TestDatabase,
     receivers::{Hook, receiver},
     wire::Wire,
 };
-
-/// For so long a rule has to hold here, in place of a minute.
-const HOLDS_S: u32 = 10;
 
 struct Night {
     ensemble: TestEnsemble,
@@ -36,9 +31,18 @@ struct Night {
 }
 
 impl Night {
-    /// Makes a fault, waits for its alert, mends it, and waits for its end. Without a rule it is over too soon to wake anybody.
-    async fn fault<T>(&self, title: &str, rule: Option<Rule>, entry: &str, make: impl AsyncFnOnce() -> T, mend: impl AsyncFnOnce(T)) {
+    /// Makes a fault, waits for its alert, mends it, and waits for its end. `alert` is its rule and words of its message; without one it is over
+    /// too soon to wake anybody.
+    async fn fault<T>(
+        &self,
+        title: &str,
+        alert: Option<(Rule, &str)>,
+        entry: &str,
+        make: impl AsyncFnOnce() -> T,
+        mend: impl AsyncFnOnce(T),
+    ) {
         let (services, name) = (&self.panel.panel.services, self.ensemble.name());
+        let (rule, words) = alert.unzip();
         let (since, began, before) = (Clock.now().whole_second(), Instant::now(), self.hook.alerts().len());
         let told = |state: &str| -> Vec<_> {
             self.hook
@@ -64,6 +68,8 @@ impl Night {
         let said = told("firing").first().map(|alert| format!("told after {noticed:.0?}: {} {}", alert["title"], alert["text"]));
         println!("Fault: {title}, {}", said.unwrap_or_else(|| format!("on the timeline: {entry}")));
         assert_eq!([told("firing").len(), told("resolved").len()], [usize::from(rule.is_some()); 2], "{title}: {:#?}", self.hook.alerts());
+        let says = |words| told("firing")[0].to_string().contains(words);
+        assert!(words.is_none_or(says), "{title} is told without {words:?}");
     }
 
     /// Sends a signal to the server of a pod, and to no other process.
@@ -101,26 +107,21 @@ async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
     config.history.enabled = true;
     let night = Night { ensemble, panel: TestPanel::start(config).await, hook };
     let (services, name) = (&night.panel.panel.services, night.ensemble.name());
-    night.panel.sign_in().await;
     serves(services, &name).await;
     let states = async || database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
     until("recording has begun", 120, async || !states().await.is_empty()).await;
 
     night.fault("kill -9", None, "restarted after exit code 137", async || night.signal("zk-2", "KILL").await, async |()| ()).await;
-    let operator = program(&night.panel, "operator", "*").await;
-    for rule in [Rule::AtRisk, Rule::ClusterSilent, Rule::Database] {
-        assert_eq!(operator.post("/alert-thresholds", &json!({"scope": "*", "rule": rule.key(), "seconds": HOLDS_S})).await.0, 201);
-    }
-    let at_risk = Some(Rule::AtRisk);
+    let at_risk = |words| Some((Rule::AtRisk, words));
     let (stop, go_on) = (async || night.signal("zk-2", "STOP").await, async |()| night.signal("zk-2", "CONT").await);
-    night.fault("SIGSTOP", at_risk, "“At risk” sent to pager", stop, go_on).await;
+    night.fault("SIGSTOP", at_risk("unreachable"), "“At risk” sent to pager", stop, go_on).await;
 
     let cut = async || {
         let status = services.status_of(&name).unwrap();
         let follower = status.members.iter().find(|member| Some(member.myid) != status.single_leader()).unwrap();
         Refused::to(follower.facts.as_ref().unwrap().ip.as_ref().unwrap(), 2888)
     };
-    night.fault("cut from the leader", at_risk, "Follower → Not serving", cut, async |rule| drop(rule)).await;
+    night.fault("cut from the leader", at_risk("keeps failing to rejoin"), "Follower → Not serving", cut, async |rule| drop(rule)).await;
 
     let volume = night.volume().await;
     let fill = async || {
@@ -137,7 +138,7 @@ async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
         on_node(&format!("umount --lazy {volume}"));
         night.recreate().await;
     };
-    night.fault("full disk", at_risk, "no space left on volume", fill, free).await;
+    night.fault("full disk", at_risk("no space left"), "no space left on volume", fill, free).await;
 
     let wipe = async || {
         on_node(&format!("rm -r {volume}/version-2/snapshot.*; ls {volume}/log/version-2/log.*"));
@@ -147,13 +148,15 @@ async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
         on_node(&format!("rm -rf {volume}/version-2 {volume}/log"));
         night.recreate().await;
     };
-    night.fault("snapshots wiped", at_risk, "restarted after exit code 1", wipe, empty).await;
+    night.fault("snapshots wiped", at_risk("snapshot"), "restarted after exit code 1", wipe, empty).await;
 
     let (api, postgres) = (Mutex::new(api), Mutex::new(postgres));
     let (away, back) = (async || api.lock().await.cut().await, async |()| api.lock().await.mend().await);
-    night.fault("API server away", Some(Rule::ClusterSilent), "“Kubernetes API unreachable” resolved", away, back).await;
+    night
+        .fault("API server away", Some((Rule::ClusterSilent, "check the API server")), "“Kubernetes API unreachable” resolved", away, back)
+        .await;
     let (away, back) = (async || postgres.lock().await.cut().await, async |()| postgres.lock().await.mend());
-    night.fault("Postgres away", Some(Rule::Database), "Postgres” sent to pager", away, back).await;
+    night.fault("Postgres away", Some((Rule::Database, "restore Postgres")), "Postgres” sent to pager", away, back).await;
 
     // At rest again: three members every two seconds, and little more.
     let at_rest = 75..=services.config.probe.budget(3).at_rest;

@@ -300,6 +300,13 @@ fn a_member_that_tries_to_join_again_and_again_is_lost_since_it_last_served() {
     assert_eq!(long.findings, [expected]);
 }
 
+#[test]
+fn a_member_that_has_joined_is_not_taken_for_electing_when_it_falls_silent() {
+    let joined = || three().not_serving(3).later(2_000).leader(2).says(1, Mode::Follower).says(3, Mode::Follower).later(2_000);
+    assert_eq!(joined().answers(3, Answer::Silent).status().members[2].state, MemberState::Follower, "it missed one poll");
+    assert_eq!(joined().refusing(3).status().members[2].state, MemberState::Down);
+}
+
 const HERE: [&str; 5] = ["orders-0.nodes", "orders-1.nodes", "orders-2.nodes", "orders-3.nodes", "orders-4.nodes"];
 
 /// Voter 1 has five of seven votes.
