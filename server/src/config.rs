@@ -166,6 +166,8 @@ pub struct ProbeConfig {
     pub srvr_interval_ms: u64,
     /// Milliseconds between two `mntr` to a member.
     pub mntr_interval_ms: u64,
+    /// Milliseconds to which the time between two `srvr` may grow for calm ensembles in a large fleet.
+    pub calm_interval_ms: u64,
     /// Seconds between two looks at a member's clock and limits; 0 for never.
     pub survey_interval_s: u64,
     /// Milliseconds for one answer.

@@ -14,7 +14,14 @@ impl Default for SessionConfig {
 
 impl Default for ProbeConfig {
     fn default() -> Self {
-        Self { srvr_interval_ms: 2_000, mntr_interval_ms: 15_000, survey_interval_s: 600, timeout_ms: 2_000, concurrency: 64 }
+        Self {
+            srvr_interval_ms: 2_000,
+            mntr_interval_ms: 15_000,
+            calm_interval_ms: 8_000,
+            survey_interval_s: 600,
+            timeout_ms: 2_000,
+            concurrency: 64,
+        }
     }
 }
 

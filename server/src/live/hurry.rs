@@ -1,4 +1,4 @@
-//! Ensembles whose members should be asked at once, in place of at their next turn.
+//! Ensembles whose members should be asked at once, in place of at their next turn, and those that somebody looks at.
 
 use std::{
     collections::HashSet,
@@ -12,6 +12,7 @@ use tokio::sync::Notify;
 #[derive(Debug, Default)]
 pub struct Hurry {
     names: Mutex<HashSet<EnsembleName>>,
+    attended: Mutex<HashSet<EnsembleName>>,
     wake: Notify,
 }
 
@@ -25,6 +26,16 @@ impl Hurry {
     /// Takes the wishes.
     pub fn take(&self) -> HashSet<EnsembleName> {
         std::mem::take(&mut *self.names.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Somebody looks at an ensemble, so its next polls aren't put off for its being calm.
+    pub fn attend(&self, name: &EnsembleName) {
+        self.attended.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone());
+    }
+
+    /// Takes those that were looked at since the last time.
+    pub fn take_attended(&self) -> HashSet<EnsembleName> {
+        std::mem::take(&mut *self.attended.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Waits for a wish.

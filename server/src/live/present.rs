@@ -6,6 +6,7 @@ mod known;
 use std::{
     collections::HashSet,
     sync::{Arc, Mutex, PoisonError, RwLock},
+    time::Duration,
 };
 
 use app::model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
@@ -96,12 +97,10 @@ impl Present {
     /// A cluster that stopped answering, or answers again.
     pub fn silence(&self, cluster: &str, since: Option<Timestamp>, now: Timestamp) {
         for name in self.names().into_iter().filter(|name| name.cluster == cluster) {
-            self.change(|known| {
-                if let Some(entry) = known.get_mut(&name) {
-                    entry.silent_since = since;
-                }
-            });
-            self.fold(&name, now);
+            let before = self.change(|known| known.get_mut(&name).map(|entry| std::mem::replace(&mut entry.silent_since, since)));
+            if since.is_some() || before != Some(None) {
+                self.fold(&name, now);
+            }
         }
     }
 
@@ -150,12 +149,14 @@ impl Present {
         self.remembers(name, pod, uid, |memory| memory.tls_only == Some(true))
     }
 
-    /// Whether the AdminServer may answer for the client port: that one served a moment ago, and the AdminServer is not known to be silent.
-    pub fn may_be_quiet(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+    /// Whether the AdminServer may answer for the client port: that one served a moment ago, or up to `longer` before, and the AdminServer is not known to be
+    /// silent.
+    pub fn may_be_quiet(&self, name: &EnsembleName, pod: &str, uid: &str, longer: Duration, now: Timestamp) -> bool {
+        let plainly_ms = PLAINLY_MS + longer.as_millis() as i64;
         let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
         let serves = |memory: &ProbeMemory| matches!(memory.last, Some((_, Answer::Serving { .. })));
         self.remembers(name, pod, uid, |memory| {
-            serves(memory) && within(memory.plainly, PLAINLY_MS) && !within(memory.admin_silent, ADMIN_AGAIN_MS)
+            serves(memory) && within(memory.plainly, plainly_ms) && !within(memory.admin_silent, ADMIN_AGAIN_MS)
         })
     }
 

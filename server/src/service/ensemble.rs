@@ -25,6 +25,7 @@ impl Services {
         let name = &whole;
         cx.authorize(Verb::View, name)?;
         let status = self.status_of(name)?;
+        self.present.hurry.attend(name);
         let operations = self.store.operations_of(name, NEWEST).await.unwrap_or_default();
         let rights = cx.rights();
         let abilities = self.abilities(&status).into_iter().map(|ability| granted(ability, &rights, name)).collect();

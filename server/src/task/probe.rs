@@ -82,6 +82,7 @@ impl Prober {
             }
             let now = Instant::now();
             turns.follow(&prober.present.all_observed(), &prober.present.hurry.take(), now);
+            prober.present.hurry.take_attended().iter().for_each(|name| turns.attend(name, now));
             for visit in turns.due(now) {
                 visits.spawn(pay(shared.clone(), visit));
             }

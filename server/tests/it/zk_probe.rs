@@ -55,7 +55,14 @@ impl Wired {
         present.observe(observed, None, Clock.now());
         // An AdminServer that is silent once is left alone for a minute: on a busy machine it gets its time.
         let timeout_ms = if admin { 3_000 } else { 500 };
-        let config = ProbeConfig { srvr_interval_ms: 200, mntr_interval_ms: 1_000, survey_interval_s: 0, timeout_ms, concurrency: 8 };
+        let config = ProbeConfig {
+            srvr_interval_ms: 200,
+            mntr_interval_ms: 1_000,
+            survey_interval_s: 0,
+            timeout_ms,
+            concurrency: 8,
+            ..ProbeConfig::default()
+        };
         let prober = Prober { present: present.clone(), open: plainly(), config, clock: Clock, metrics: Default::default() };
         let stop = CancellationToken::new();
         tokio::spawn(prober.run(stop.clone()));

@@ -90,7 +90,7 @@ pub async fn run(arguments: Arguments) -> Outcome {
         start::until_judged(&visitor).await
     }?;
     if wanted(Figures::Rest) {
-        rest::measure(&panel, "10 s", &mut report).await?;
+        rest::measure(&panel, "every member polled every 10 s", Some([15.0, 128.0]), &mut report).await?;
     }
     if wanted(Figures::Lists) {
         lists::measure(&panel, &arguments, &visitor, &mut report).await?;
@@ -108,10 +108,13 @@ pub async fn run(arguments: Arguments) -> Outcome {
         logs::measure(&arguments, &visitor, &mut report).await?;
     }
     if wanted(Figures::Rest) {
-        drop(panel);
-        panel = Panel::start(&arguments, panel::USUAL)?;
-        start::until_judged(&visitor).await?;
-        rest::measure(&panel, "2 s (default)", &mut report).await?;
+        let settings = [(panel::USUAL, "default settings", Some([20.0, 160.0])), (panel::ALL_ALIKE, "every member polled every 2 s", None)];
+        for (environment, how, targets) in settings {
+            drop(panel);
+            panel = Panel::start(&arguments, environment)?;
+            start::until_judged(&visitor).await?;
+            rest::measure(&panel, how, targets, &mut report).await?;
+        }
     }
     drop(panel);
     if wanted(Figures::History) {

@@ -7,8 +7,6 @@ use app::model::{
     timestamp::MINUTE,
 };
 
-const STEP_MS: i64 = 10_000;
-
 /// The minute that is being filled.
 #[derive(Debug, Default)]
 pub struct Sampler {
@@ -16,10 +14,13 @@ pub struct Sampler {
 }
 
 impl Sampler {
+    /// The length of a point.
+    pub const STEP_MS: i64 = 10_000;
+
     /// Notes the present, and answers the minute that is over. Answers to `mntr` from before `stale` don't count.
     pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale: Timestamp) -> Option<Series> {
         let over = self.minute.take_if(|minute| !minute.span().contains(&now));
-        let minute = self.minute.get_or_insert_with(|| Series::new(now.floor(MINUTE), MINUTE, STEP_MS));
+        let minute = self.minute.get_or_insert_with(|| Series::new(now.floor(MINUTE), MINUTE, Self::STEP_MS));
         for member in &status.members {
             let mntr = member.mntr.as_ref().filter(|seen| member.fresh().is_some() && seen.at >= stale);
             for metric in Metric::ALL {

@@ -2,11 +2,14 @@
 
 use std::collections::HashMap;
 
-use app::model::{EnsembleName, past::PastState};
+use app::model::{EnsembleName, Timestamp, past::PastState};
 
 use super::outbox::Outbox;
 use crate::{
-    live::history::{Recorder, Sampler},
+    live::{
+        Revision,
+        history::{Recorder, Sampler},
+    },
     service::Services,
     store::TimelineRow,
 };
@@ -17,6 +20,8 @@ const MISSED: i64 = 3;
 #[derive(Default)]
 pub(super) struct Recording {
     ensembles: HashMap<EnsembleName, (Recorder, Sampler)>,
+    /// The board's revision at the last look, and the point of the series that was filled then.
+    looked: Option<(Revision, Timestamp)>,
     pub new: Outbox,
 }
 
@@ -24,8 +29,13 @@ impl Recording {
     pub fn look(&mut self, services: &Services) {
         let now = services.clock.now();
         let stale = now.plus_ms(services.config.probe.mntr_interval_ms.cast_signed().saturating_mul(-MISSED));
-        for (name, (recorder, sampler)) in &mut self.ensembles {
-            let Some((row, observed)) = services.present.board.find(name).zip(services.present.observed(name)) else { continue };
+        let point = now.floor(Sampler::STEP_MS);
+        let before = self.looked.replace((services.present.board.revision(), point));
+        let seen = before.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
+        let news: Vec<_> = services.present.board.look(|rows| rows.filter(|row| row.updated > seen).cloned().collect());
+        for row in news {
+            let name = &row.status.name;
+            let Some(((recorder, sampler), observed)) = self.ensembles.get_mut(name).zip(services.present.observed(name)) else { continue };
             self.new.rows.extend(recorder.new_state(&row.status, &observed, now).map(|state| TimelineRow::state(name, &state)));
             self.new.rows.extend(recorder.new_events(&row.status).into_iter().map(|event| TimelineRow::event(name, event)));
             self.new.add_minute(name, sampler.sample(&row.status, now, stale));
@@ -41,6 +51,7 @@ impl Recording {
     }
 
     pub fn begin(&mut self, names: Vec<EnsembleName>, mut last: HashMap<EnsembleName, PastState>) {
+        self.looked = None;
         for name in names {
             let recorder = Recorder::after(last.remove(&name));
             self.ensembles.insert(name, (recorder, Sampler::default()));

@@ -1,5 +1,6 @@
 //! Whose turn it is: when each member is asked next. Pure but for the dice of the jitter.
 
+mod slack;
 mod turn;
 
 use std::{
@@ -13,13 +14,14 @@ use tokio::time::Instant;
 
 use super::visit::{Report, Visit};
 use crate::{config::ProbeConfig, observed::ObservedEnsemble};
+use slack::Slack;
 use turn::{Turn, askable};
 
 /// The turns of all members.
 pub struct Turns {
     ensembles: HashMap<EnsembleName, Followed>,
-    mntr_every: Duration,
-    request_gap: Duration,
+    config: ProbeConfig,
+    slack: Slack,
 }
 
 /// An ensemble as it was last followed, and its members' turns by pod.
@@ -31,7 +33,7 @@ struct Followed {
 impl Turns {
     /// No turns yet.
     pub fn new(config: &ProbeConfig) -> Self {
-        Self { ensembles: HashMap::new(), mntr_every: Duration::from_millis(config.mntr_interval_ms), request_gap: config.request_gap() }
+        Self { ensembles: HashMap::new(), config: config.clone(), slack: Slack::default() }
     }
 
     /// Takes in the objects as they are now: new pods and changed ones are asked at once, those that are gone are forgotten. Objects that
@@ -53,26 +55,47 @@ impl Turns {
             let names: HashSet<&EnsembleName> = all.iter().map(|observed| &observed.name).collect();
             self.ensembles.retain(|name, _| names.contains(name));
         }
+        self.slack = Slack::of(&self.config, all.iter().map(|observed| observed.members.len()).sum());
+    }
+
+    /// Somebody looks at an ensemble: its members' next turns come at the usual time.
+    pub fn attend(&mut self, name: &EnsembleName, now: Instant) {
+        if let Some(known) = self.ensembles.get_mut(name) {
+            known.tighten(now);
+        }
     }
 
     /// The visits that are due, each member's at most once.
     pub fn due(&mut self, now: Instant) -> Vec<Visit> {
-        let credit = now + self.request_gap * ProbeConfig::BURST;
+        let credit = now + self.config.request_gap() * ProbeConfig::BURST;
         let turns = self.ensembles.values_mut().flat_map(|known| known.turns.values_mut());
         turns.filter_map(|turn| turn.visit(now, credit)).collect()
     }
 
-    /// A visit has ended; the next `srvr` comes after `pace`.
+    /// A visit has ended; the next `srvr` comes after `pace`, or later if the visit was routine. News of one member ends the slack of all.
     pub fn finish(&mut self, report: Report, pace: Duration, now: Instant) {
         let Visit { name, place, .. } = &report.visit;
-        let Some(turn) = self.ensembles.get_mut(name).and_then(|known| known.turns.get_mut(&place.pod)) else { return };
-        turn.charge(report.requests, self.request_gap, now);
-        turn.finish(report, jittered(pace), jittered(self.mntr_every), now);
+        let Some(known) = self.ensembles.get_mut(name) else { return };
+        if !report.was_routine {
+            known.tighten(now);
+        }
+        let Some(turn) = known.turns.get_mut(&place.pod) else { return };
+        turn.charge(report.requests, self.config.request_gap(), now);
+        let slack = Slack { srvr: jittered(self.slack.srvr), mntr: self.slack.mntr };
+        turn.finish(report, jittered(pace), jittered(Duration::from_millis(self.config.mntr_interval_ms)), slack, now);
     }
 }
 
 impl Followed {
+    fn tighten(&mut self, now: Instant) {
+        self.turns.values_mut().for_each(|turn| turn.tighten(now));
+    }
+
     fn follow(&mut self, observed: &Arc<ObservedEnsemble>, hurried: bool, now: Instant) {
+        // Every object is read anew twice a minute, mostly to no news.
+        if hurried || !self.observed.members.iter().map(askable).eq(observed.members.iter().map(askable)) {
+            self.tighten(now);
+        }
         self.observed = observed.clone();
         self.turns.retain(|pod, _| observed.members.iter().any(|member| member.pod == *pod && askable(member).is_some()));
         for (index, member) in observed.members.iter().enumerate() {

@@ -21,6 +21,9 @@ use crate::{
     observed::Mode,
 };
 
+/// Of so many polls one goes to the client port, also when they are put off.
+const POLLS_FOR_ONE_PLAIN: u32 = 15;
+
 /// What to ask of whom.
 pub struct Visit {
     pub name: EnsembleName,
@@ -38,6 +41,8 @@ pub struct Visit {
     pub mntr: bool,
     pub conf: bool,
     pub due_at: Instant,
+    /// For how long it was put off because its ensemble is calm.
+    pub slack: Duration,
     /// The connection to its AdminServer that the last visit left open.
     pub kept: Option<Kept>,
 }
@@ -101,8 +106,9 @@ impl<'a> Visiting<'a> {
     /// Whether the AdminServer may answer for the client port. There each question needs a new connection, and mostly leaves a line in the log
     /// ("Processing srvr command from …"), thousands a day.
     fn is_quiet(&self) -> bool {
-        let Visit { name, place, uid, logs, .. } = &self.visit;
-        (*logs || self.is_routine) && self.prober.present.may_be_quiet(name, &place.pod, uid, self.prober.clock.now())
+        let Visit { name, place, uid, logs, slack, .. } = &self.visit;
+        let longer = *slack * POLLS_FOR_ONE_PLAIN;
+        (*logs || self.is_routine) && self.prober.present.may_be_quiet(name, &place.pod, uid, longer, self.prober.clock.now())
     }
 
     fn fold(&self) {

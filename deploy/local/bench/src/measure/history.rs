@@ -13,7 +13,7 @@ use super::{
     Arguments,
     panel::{self, Panel, Visitor},
     report::{Report, median, percentile},
-    start,
+    rest, start,
 };
 use crate::{Failure, Outcome, fleet::Ensemble};
 
@@ -55,6 +55,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     }
     sql(COPIES)?;
     report.below("Postgres after a year of history", sql(SIZE)?.parse::<f64>()? / 1e9, 3.0, "GB");
+    tokio::time::sleep(rest::SETTLE.saturating_sub(panel.started.elapsed())).await;
     let mut times = Vec::new();
     for ensemble in Ensemble::all().step_by(10) {
         let (path, began) = (format!("/ensembles/bench/{}/{}/timeline?range=7d", ensemble.namespace(), ensemble.name()), Instant::now());

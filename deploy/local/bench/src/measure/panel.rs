@@ -14,6 +14,8 @@ use crate::{Failure, Outcome};
 
 /// Every member is asked every ten seconds.
 pub const UNHURRIED: &[(&str, &str)] = &[("MENAGERIE_PROBE__SRVR_INTERVAL_MS", "10000")];
+/// Calm ensembles are asked as often as any.
+pub const ALL_ALIKE: &[(&str, &str)] = &[("MENAGERIE_PROBE__CALM_INTERVAL_MS", "0")];
 /// As it is shipped.
 pub const USUAL: &[(&str, &str)] = &[];
 

@@ -17,7 +17,7 @@ fn pods(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         pod: format!("{name}-{ordinal}"),
         wanted: true,
         peer_type: PeerType::Participant,
-        facts: Some(PodFacts { uid: (*uid).into(), phase: "Running".into(), ..PodFacts::default() }),
+        facts: Some(PodFacts { uid: (*uid).into(), phase: "Running".into(), ready: true, ..PodFacts::default() }),
         volume: None,
         mounts: Default::default(),
         names: Default::default(),
@@ -185,4 +185,45 @@ fn settings_are_asked_for_once_after_each_start_of_the_server() {
         assert_eq!(asked, 1);
         Arc::make_mut(&mut orders[0]).members[0].facts.as_mut().unwrap().restarts += 1;
     }
+}
+
+/// Two members in a fleet of 4,000, whose last visits were routine and ended at the time that is returned.
+fn calm_in_a_large_fleet() -> (Turns, [Arc<ObservedEnsemble>; 2], Instant) {
+    let mut others = pods("others", &["x"]);
+    Arc::make_mut(&mut others).members = vec![ObservedMember { facts: None, ..others.members[0].clone() }; 3_998];
+    let (mut turns, fleet, mut now) = (turns(), [pods("orders", &["a", "b"]), others], Instant::now());
+    for was_routine in [false, false, true] {
+        now += PACE * 2;
+        for visit in follow(&mut turns, &fleet, now) {
+            turns.finish(Report { was_routine, ..report(visit, Some(Mode::Follower)) }, PACE, now);
+        }
+    }
+    (turns, fleet, now)
+}
+
+#[test]
+fn in_a_large_fleet_calm_members_wait_longer_but_not_for_a_whole_point_of_the_timeline() {
+    let (mut turns, fleet, now) = calm_in_a_large_fleet();
+    assert!(follow(&mut turns, &fleet, now + Duration::from_secs(7)).is_empty());
+    assert_eq!(follow(&mut turns, &fleet, now + Duration::from_secs(9)).len(), 2);
+}
+
+#[test]
+fn a_look_a_changed_pod_or_news_of_another_member_ends_the_longer_wait() {
+    let (mut turns, fleet, now) = calm_in_a_large_fleet();
+    let later = now + PACE * 3;
+    turns.attend(&fleet[0].name, later);
+    let visits = follow(&mut turns, &fleet, later);
+    assert_eq!(visits.iter().map(|visit| visit.due_at).collect::<Vec<_>>(), [later; 2], "they are due, and not late");
+
+    let (mut turns, [_, others], now) = calm_in_a_large_fleet();
+    assert!(follow(&mut turns, &[pods("orders", &["a", "b"]), others.clone()], now + PACE * 2).is_empty(), "they were only read again");
+    assert_eq!(follow(&mut turns, &[pods("orders", &["a", "c"]), others], now + PACE * 2).len(), 2);
+
+    let (mut turns, fleet, now) = calm_in_a_large_fleet();
+    let now = now + PACE * 5;
+    let mut visits = follow(&mut turns, &fleet, now);
+    turns.finish(Report { was_routine: true, ..report(visits.remove(0), Some(Mode::Follower)) }, PACE, now);
+    turns.finish(report(visits.remove(0), None), PACE, now);
+    assert_eq!(follow(&mut turns, &fleet, now + PACE * 2).len(), 2);
 }

@@ -5,6 +5,7 @@ use std::{sync::Arc, time::Duration};
 use app::model::{driver::Layout, member::PodFacts};
 use tokio::time::Instant;
 
+use super::slack::Slack;
 use crate::{
     cluster::Place,
     observed::{Mode, ObservedEnsemble, ObservedMember},
@@ -28,6 +29,8 @@ pub struct Turn {
     mode: Option<Mode>,
     srvr_at: Instant,
     mntr_at: Instant,
+    /// Both questions wait so much longer, until anything happens.
+    slack: Slack,
     busy_since: Option<Instant>,
     again: bool,
     conf_tries: u8,
@@ -52,6 +55,7 @@ impl Turn {
             mode: None,
             srvr_at: now,
             mntr_at: now,
+            slack: Slack::default(),
             busy_since: None,
             again: false,
             conf_tries: CONF_TRIES,
@@ -77,14 +81,23 @@ impl Turn {
         self.index = index;
     }
 
+    /// The next questions come at their usual times, or now if those have passed.
+    pub fn tighten(&mut self, now: Instant) {
+        // What was put off on purpose is not late.
+        self.srvr_at = now.clamp(self.srvr_at, self.srvr_at + self.slack.srvr);
+        self.slack = Slack::default();
+    }
+
     /// Each request uses up a gap.
     pub fn charge(&mut self, requests: u32, gap: Duration, now: Instant) {
         self.paid_at = self.paid_at.max(now) + gap * requests;
     }
 
     /// A visit has ended; the next questions come after these times.
-    pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, now: Instant) {
+    pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, slack: Slack, now: Instant) {
         self.busy_since = None;
+        // Only a ready pod's answer stands for longer than four intervals.
+        let may_wait = report.was_routine && self.facts.ready && !self.again;
         let visit = report.visit;
         if (&visit.uid, visit.restarts) == (&self.facts.uid, self.facts.restarts) {
             self.kept = visit.kept;
@@ -98,6 +111,7 @@ impl Turn {
                 self.mntr_at = now;
             }
             self.mode = report.mode;
+            self.slack = if may_wait { slack } else { Slack::default() };
         }
         if visit.mntr {
             self.mntr_at = now + mntr_after;
@@ -112,9 +126,12 @@ impl Turn {
         if self.paid_at > credit || self.busy_since.is_some_and(|since| since + LOST > now) {
             return None;
         }
-        let srvr = self.srvr_at <= now;
+        let srvr_at = self.srvr_at + self.slack.srvr;
+        let srvr = srvr_at <= now;
         // Without an answer to `srvr` there is nobody to answer the longer question.
-        let mntr = self.mntr_at <= now && self.mode.is_some();
+        let mntr = self.mntr_at + self.slack.mntr <= now && self.mode.is_some();
+        // What may wait also waits for a visit that is paid anyway.
+        let mntr = mntr && (srvr || self.slack == Slack::default());
         if !(srvr || mntr) {
             return None;
         }
@@ -135,7 +152,8 @@ impl Turn {
             logs: self.observed.layout != Layout::Menagerie,
             srvr,
             mntr,
-            due_at: if srvr { self.srvr_at } else { now },
+            due_at: if srvr { srvr_at } else { now },
+            slack: self.slack.srvr,
             conf: mntr && self.conf_tries > 0,
             kept: self.kept.take(),
         })
