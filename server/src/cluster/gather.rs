@@ -30,12 +30,10 @@ type Family = (Vec<OwnerObject>, Vec<Arc<StatefulSet>>);
 
 impl Cluster {
     /// Every ensemble found; none before it is known which operators' objects there are, or what is theirs would be shown as somebody else's.
-    pub fn observe_all(&self, now: Timestamp) -> Vec<ObservedEnsemble> {
-        if !self.objects.owners.settled() {
-            return Vec::new();
-        }
-        let families = self.families();
-        families.into_iter().filter_map(|family| self.observed(family, now)).chain(self.loose(now)).collect()
+    /// Each is made when it is asked for, so that a whole fleet never stands in memory twice.
+    pub fn observe_all(&self, now: Timestamp) -> impl Iterator<Item = ObservedEnsemble> {
+        let (families, loose) = if self.objects.owners.settled() { (self.families(), self.loose(now)) } else { Default::default() };
+        families.into_iter().filter_map(move |family| self.observed(family, now)).chain(loose)
     }
 
     /// The ensembles of that name: one, unless objects of two operators share it.

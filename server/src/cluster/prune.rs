@@ -30,6 +30,12 @@ pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned 
 
     /// The object with what is read, and nothing else.
     fn pruned(self) -> Self;
+
+    /// The same as it stays in memory. A list that was read from JSON has room for four at least, of containers and volumes that take a
+    /// kilobyte each; its copy has room for what is in it.
+    fn kept(self) -> Self {
+        self.pruned().clone()
+    }
 }
 
 /// What identifies an object and ties it to others; of the annotations, only those that are read.

@@ -88,8 +88,8 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
                 event => event,
             };
             let event = match event {
-                Event::Apply(object) => Event::Apply(object.pruned()),
-                Event::InitApply(object) => Event::InitApply(object.pruned()),
+                Event::Apply(object) => Event::Apply(object.kept()),
+                Event::InitApply(object) => Event::InitApply(object.kept()),
                 event => event,
             };
             writer.apply_watcher_event(&event);

@@ -54,9 +54,9 @@ fn everything(services: &Services, cluster: &Cluster) {
     let now = services.clock.now();
     let silent_since = cluster.silent_since();
     cluster.weigh_all();
-    let seen = cluster.observe_all(now);
-    let there: HashSet<EnsembleName> = seen.iter().map(|observed| observed.name.clone()).collect();
-    for observed in seen {
+    let mut there = HashSet::new();
+    for observed in cluster.observe_all(now) {
+        there.insert(observed.name.clone());
         services.present.observe(observed, silent_since, now);
     }
     // Before the first full list an empty cache says nothing about what is gone.

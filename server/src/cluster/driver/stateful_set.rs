@@ -111,6 +111,7 @@ fn none() -> Together {
 fn joined(mut all: Together, set: Together) -> Together {
     let taken: Vec<MyId> = all.members.iter().map(|member| member.myid).collect();
     all.members.extend(set.members.into_iter().filter(|member| !taken.contains(&member.myid)));
+    all.members.shrink_to_fit();
     all.spare_volumes.extend(set.spare_volumes);
     all.events.extend(set.events);
     all.events.sort_by_key(|event| std::cmp::Reverse(event.at));

@@ -37,9 +37,7 @@ fn without_what_is_given(spec: &mut PodSpec) {
     spec.volumes.retain(|volume| volume.kind != VolumeKind::Given);
     for container in &mut spec.containers {
         container.volume_mounts.retain(|mount| spec.volumes.iter().any(|volume| volume.name == mount.name));
-        container.volume_mounts.shrink_to_fit();
     }
-    spec.volumes.shrink_to_fit();
 }
 
 fn shorten(status: &mut ContainerStatus) {
