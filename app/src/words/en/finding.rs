@@ -279,7 +279,7 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::MemberDown { .. } => "bring the pod back with its volume.",
         Finding::MemberNotServing { .. } => "wait; it should rejoin within seconds.",
         Finding::MemberStaysOut { .. } => "check the free space on its volume, then the pod's log; don't restart other voters.",
-        Finding::MemberUnreachable { .. } => "check the network between Menagerie and the pod.",
+        Finding::MemberUnreachable { .. } => "check whether its process hangs, then the network between Menagerie and the pod.",
         Finding::MemberLags { .. } => "check its node's disk and network.",
         Finding::NotInVotingView { .. } => "scale to the target size.",
         Finding::LeaderUnseen => "check the other voters where they run; don't change anything here.",

@@ -245,7 +245,7 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::MemberDown { .. } => "让该 Pod 带着自己的卷恢复。",
         Finding::MemberNotServing { .. } => "等待；几秒内应恢复服务。",
         Finding::MemberStaysOut { .. } => "检查它的卷是否已满，再看该 Pod 的日志；不要动其他投票成员。",
-        Finding::MemberUnreachable { .. } => "检查 Menagerie 与该 Pod 之间的网络。",
+        Finding::MemberUnreachable { .. } => "先检查其进程是否卡住，再检查 Menagerie 与该 Pod 之间的网络。",
         Finding::MemberLags { .. } => "检查它所在节点的磁盘和网络。",
         Finding::NotInVotingView { .. } => "计划一次扩缩容，指定所需的成员数。",
         Finding::LeaderUnseen => "查看其他投票成员在哪里运行；不要从这里做任何更改。",
