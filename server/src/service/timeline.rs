@@ -110,7 +110,7 @@ impl Services {
         items.extend(self.store.events_within(name, within, limit).await?);
         let operations = self.store.operations_within(name, within, limit).await?;
         items.extend(operations.into_iter().map(|row| (row.asked_at.whole_second(), Event::Operation(row))));
-        items.sort_by_key(|(at, _)| Reverse(*at));
+        items.sort_by_key(|(at, event)| Reverse((*at, event.place_in_second())));
         // A page ends with a whole second, and not behind the last state that was read: some states make no entry.
         let last = limit as usize - 1;
         let older = items.get(last).map(|(at, _)| *at).max(states.get(last).map(|state| state.at));

@@ -83,6 +83,7 @@ mod store_schema;
 mod surroundings;
 mod timeline;
 mod timeline_charts;
+mod timeline_order;
 mod traps;
 mod wild;
 mod zk_members;

@@ -58,6 +58,21 @@ pub enum Event {
     Spike { myid: MyId, metric: Metric, from: u32, to: u32 },
 }
 
+impl Event {
+    /// Entries are kept to the second. Within one, an alert follows what caused it, and a message follows its alert.
+    pub fn place_in_second(&self) -> u8 {
+        let Self::Alert { what, .. } = self else { return 0 };
+        match what {
+            AlertEvent::Fired => 1,
+            AlertEvent::Sent { is_resolved: false, .. } => 2,
+            AlertEvent::Acknowledged { .. } | AlertEvent::Muted { .. } => 3,
+            AlertEvent::Unmuted { .. } => 4,
+            AlertEvent::Resolved => 5,
+            AlertEvent::Sent { is_resolved: true, .. } | AlertEvent::NotSent { .. } => 6,
+        }
+    }
+}
+
 /// What happened to a member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MemberEvent {

@@ -1,0 +1,35 @@
+//! What happens within one second is listed in the order in which it happened.
+
+use app::model::{
+    EnsembleName,
+    access::Scope,
+    alert::{AlertEvent, Rule},
+    timeline::{Event, TimelineQuery},
+    timestamp::MINUTE,
+};
+use server::{clock::Clock, store::TimelineRow};
+
+use crate::support::{
+    operations::admin,
+    panel::{known, signed_in},
+};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_message_follows_its_alert_whichever_was_written_first() {
+    let (panel, database) = signed_in().await;
+    let name = EnsembleName::new("test", known(&panel).await.split('/').nth(3).unwrap(), "zk");
+    let sent = |is_resolved| AlertEvent::Sent { receiver: "on-call".into(), is_resolved };
+    let newest_first = [sent(true), AlertEvent::Resolved, sent(false), AlertEvent::Fired];
+    let (scope, at) = (Scope::Ensemble(name.clone()), Clock.now().plus_ms(-MINUTE));
+    for index in [1, 3, 0, 2] {
+        let row = TimelineRow::alert(&scope, at, Some(Rule::Unreachable), newest_first[index].clone());
+        database.store.keep_timeline(&[row]).await.unwrap();
+    }
+
+    let entries = panel.panel.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+    let listed = entries.into_iter().filter_map(|(then, event)| match event {
+        Event::Alert { what, .. } if then == at.whole_second() => Some(what),
+        _ => None,
+    });
+    assert_eq!(listed.collect::<Vec<_>>(), newest_first);
+}
