@@ -15,6 +15,8 @@ pub use names::Names;
 pub use startup::Startup;
 pub use told::{Committed, Remembered, Told};
 
+use std::collections::HashMap;
+
 use app::model::{
     EnsembleName, MyId, Timestamp, Zxid,
     driver::{DriverKind, Layer, Layout, Membership, OwnerSize, RolloutHold},
@@ -165,6 +167,9 @@ pub struct Conf {
     /// Its settings.
     pub settings: RunningSettings,
 }
+
+/// What is known of an ensemble's members, by pod. Each is boxed: it takes most of a kilobyte, and a map of five has room for eight.
+pub type Probes = HashMap<String, Box<ProbeMemory>>;
 
 /// What is known of one member from probing it.
 #[derive(Clone, Debug, Default, PartialEq)]

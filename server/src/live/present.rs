@@ -238,8 +238,8 @@ impl Present {
 
     fn remembers(&self, name: &EnsembleName, pod: &str, uid: &str, is_so: impl FnOnce(&ProbeMemory) -> bool) -> bool {
         self.read(|known| {
-            let memory = known.get(name).and_then(|entry| entry.probes.get(pod)).filter(|memory| memory.pod_uid.as_deref() == Some(uid));
-            memory.is_some_and(is_so)
+            let memory = known.get(name).and_then(|entry| entry.probes.get(pod));
+            memory.is_some_and(|memory| memory.pod_uid.as_deref() == Some(uid) && is_so(memory))
         })
     }
 

@@ -8,8 +8,6 @@ mod member;
 mod totals;
 mod voters;
 
-use std::collections::HashMap;
-
 use app::model::{EnsembleStatus, Health, Member, MemberState, Strip, Timestamp, member::Srvr};
 
 pub(super) use elsewhere::named as named_elsewhere;
@@ -20,7 +18,7 @@ pub(super) use voters::is_pod_of;
 
 use self::voters::Voters;
 use super::{change, findings, verdict};
-use crate::observed::{ObservedEnsemble, ProbeMemory, Told};
+use crate::observed::{ObservedEnsemble, ProbeMemory, Probes, Told};
 
 /// A member while it is being folded: what Kubernetes says, what it answered, and what follows.
 pub(super) struct Sight<'a> {
@@ -34,7 +32,7 @@ pub(super) struct Sight<'a> {
 /// says since when the cluster's API does not answer, which makes the objects old, but not the members' own answers.
 pub fn project(
     observed: &ObservedEnsemble,
-    probes: &HashMap<String, ProbeMemory>,
+    probes: &Probes,
     told: &Told,
     previous: Option<&EnsembleStatus>,
     silent_since: Option<Timestamp>,
@@ -44,9 +42,9 @@ pub fn project(
     let mut sights: Vec<Sight<'_>> = observed
         .members
         .iter()
-        .map(|seen| Sight {
-            memory: probes.get(&seen.pod).unwrap_or(&nothing),
-            member: member::fold(seen, probes.get(&seen.pod), observed.startup.heap_mb, now),
+        .map(|seen| {
+            let memory = probes.get(&seen.pod).map(Box::as_ref);
+            Sight { memory: memory.unwrap_or(&nothing), member: member::fold(seen, memory, observed.startup.heap_mb, now) }
         })
         .collect();
     let voters = Voters::of(observed, &sights, told);

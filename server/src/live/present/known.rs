@@ -8,7 +8,7 @@ use std::{
 
 use app::model::{EnsembleName, Timestamp, driver::Layout};
 
-use crate::observed::{Committed, ObservedEnsemble, ProbeMemory, Remembered, Told, join};
+use crate::observed::{Committed, ObservedEnsemble, Probes, Remembered, Told, join};
 
 /// One ensemble: its objects, its members' answers, and what they said of the whole.
 #[derive(Debug)]
@@ -16,7 +16,7 @@ pub struct Known {
     pub observed: Arc<ObservedEnsemble>,
     /// What it was put together from, the part first whose name it has; empty where it is one.
     parts: Vec<Arc<ObservedEnsemble>>,
-    pub probes: HashMap<String, ProbeMemory>,
+    pub probes: Probes,
     pub told: Told,
     pub silent_since: Option<Timestamp>,
 }
@@ -33,7 +33,7 @@ pub struct Ensembles {
 
 impl Known {
     fn new(observed: Arc<ObservedEnsemble>, silent_since: Option<Timestamp>) -> Self {
-        Self { observed, parts: Vec::new(), probes: HashMap::new(), told: Told::default(), silent_since }
+        Self { observed, parts: Vec::new(), probes: Probes::new(), told: Told::default(), silent_since }
     }
 
     /// A part that was read again.
@@ -66,7 +66,7 @@ impl Known {
     }
 
     /// What it consists of.
-    fn into_parts(self) -> (Vec<Arc<ObservedEnsemble>>, HashMap<String, ProbeMemory>) {
+    fn into_parts(self) -> (Vec<Arc<ObservedEnsemble>>, Probes) {
         (if self.parts.is_empty() { vec![self.observed] } else { self.parts }, self.probes)
     }
 }
@@ -195,12 +195,7 @@ impl Ensembles {
         self.by_name.values().filter(is_kin).map(|other| other.observed.name.clone()).collect()
     }
 
-    fn set_apart(
-        &mut self,
-        parts: Vec<Arc<ObservedEnsemble>>,
-        probes: HashMap<String, ProbeMemory>,
-        silent_since: Option<Timestamp>,
-    ) -> Vec<EnsembleName> {
+    fn set_apart(&mut self, parts: Vec<Arc<ObservedEnsemble>>, probes: Probes, silent_since: Option<Timestamp>) -> Vec<EnsembleName> {
         let names = parts.iter().map(|part| part.name.clone()).collect();
         for part in parts {
             let mut known = Known { probes: probes.clone(), ..Known::new(part.clone(), silent_since) };

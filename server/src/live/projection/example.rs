@@ -1,7 +1,5 @@
 //! Ensembles for the tests of the fold, built in the words of the product: `ensemble("orders").voters(3).leader(2).down(3)`.
 
-use std::collections::HashMap;
-
 use app::model::{
     EnsembleName, EnsembleStatus, MyId, OperationId, Timestamp, Underway, Votes, Zxid,
     action::ActionKind,
@@ -14,7 +12,7 @@ use app::model::{
 
 use super::project;
 use crate::live::underway;
-use crate::observed::{Answer, Committed, LastWords, Mode, ObservedEnsemble, ObservedMember, ProbeMemory, Startup, Told};
+use crate::observed::{Answer, Committed, LastWords, Mode, ObservedEnsemble, ObservedMember, Probes, Startup, Told};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 const PATIENCE_MS: i64 = 8_000;
@@ -65,7 +63,7 @@ pub fn ensemble(name: &str) -> Example {
             events: vec![],
             seen_at: NOON,
         },
-        probes: HashMap::new(),
+        probes: Probes::new(),
         view: None,
         config: None,
         previous: None,
@@ -77,7 +75,7 @@ pub fn ensemble(name: &str) -> Example {
 #[derive(Clone)]
 pub struct Example {
     observed: ObservedEnsemble,
-    probes: HashMap<String, ProbeMemory>,
+    probes: Probes,
     view: Option<Vec<MyId>>,
     config: Option<Committed>,
     previous: Option<EnsembleStatus>,

@@ -27,7 +27,7 @@ pub struct Turns {
 /// An ensemble as it was last followed, and its members' turns by pod.
 struct Followed {
     observed: Arc<ObservedEnsemble>,
-    turns: HashMap<String, Turn>,
+    turns: HashMap<String, Box<Turn>>,
 }
 
 impl Turns {
@@ -102,7 +102,7 @@ impl Followed {
             let Some(facts) = askable(member) else { continue };
             match self.turns.get_mut(&member.pod) {
                 None => {
-                    self.turns.insert(member.pod.clone(), Turn::new(observed, index, facts, now));
+                    self.turns.insert(member.pod.clone(), Box::new(Turn::new(observed, index, facts, now)));
                 }
                 Some(turn) => turn.follow(observed, index, facts, hurried, now),
             }

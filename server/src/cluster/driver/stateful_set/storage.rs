@@ -83,6 +83,7 @@ impl Reading<'_> {
         let own: Vec<Mount> =
             self.own.iter().filter(|path| !covered(path)).map(|path| Mount { path: (*path).to_owned(), place: Place::Pod }).collect();
         all.extend(own);
+        all.shrink_to_fit();
         all
     }
 
