@@ -1,6 +1,6 @@
 # The commands of this project. Each says what it is doing; all can be interrupted and run again.
 .DEFAULT_GOAL := help
-LOCAL := deploy/local
+LOCAL := end2end/local
 .PHONY: help demo demo-down test test-all e2e clients fuzz check fmt lint image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
 
 help: ## this list
@@ -38,10 +38,10 @@ lint: ## clippy for the server's side, then for the page's
 	cargo clippy -p frontend -p app --features app/hydrate -- -D warnings
 
 image: ## the panel's image alone, as an OCI archive in dist/, without Docker
-	@$(LOCAL)/dist.sh release image
+	@deploy/package/dist.sh release image
 
 dist: ## the release, into dist/: archive, .deb, image and chart, with checksums
-	@$(LOCAL)/dist.sh release
+	@deploy/package/dist.sh release
 
 deny: ## licences, sources and bans of all dependencies
 	@$(LOCAL)/deny.sh
@@ -53,7 +53,7 @@ sqlx-check: ## is the committed .sqlx what the migrations and queries give
 	@$(LOCAL)/sqlx.sh check
 
 page: ## builds the page alone (dev) to where a running panel looks for it
-	@$(LOCAL)/frontend.sh dev
+	@frontend/build.sh dev
 
 dev-up: ## NAME=x INDEX=n: a local Kubernetes node and a Postgres to develop against; prints what to export
 	@$(LOCAL)/dev.sh up "$(NAME)" "$(INDEX)"

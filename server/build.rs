@@ -1,5 +1,5 @@
 //! Where the page's scripts come from that are put into the program: `MENAGERIE_PAGE` names a folder with `menagerie.js` and `menagerie.wasm` (and their
-//! compressed neighbours), as `deploy/local/frontend.sh` makes them. Without it a release build makes them itself, as `cargo install` needs it, and does
+//! compressed neighbours), as `frontend/build.sh` makes them. Without it a release build makes them itself, as `cargo install` needs it, and does
 //! without them where the compiler has no target for browsers: the pages work all the same. Development builds read them from `site_root`.
 
 #![expect(clippy::disallowed_methods, reason = "cargo tells a build script everything by its environment")]

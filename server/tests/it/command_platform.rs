@@ -31,7 +31,7 @@ async fn shell(panel: &TestPanel, role: &str) -> Shell {
 async fn enabled(panel: &TestPanel, shell: &Shell) -> String {
     let listed = async || serde_json::from_str::<Vec<Value>>(&shell.says(&["package", "list", "-o", "json"]).await.1).unwrap();
     let found = async || listed().await.into_iter().find(|item| item["state"] == "enabled");
-    panel.until("a package is enabled (deploy/local/stand-in/saola.sh up, operator)", async || found().await.is_some()).await;
+    panel.until("a package is enabled (end2end/stand-in/saola.sh up, operator)", async || found().await.is_some()).await;
     format!("test/{}", found().await.unwrap()["name"].as_str().unwrap())
 }
 

@@ -1,5 +1,5 @@
 //! An ensemble of the platform, down the whole chain: a `Middleware`, made from the panel's form, becomes a `ZookeeperCluster`, which pravega's real
-//! operator runs. (The platform's own operator is the stand-in of `deploy/local/stand-in`.) It is grown and shrunk through the `Middleware`'s own
+//! operator runs. (The platform's own operator is the stand-in of `end2end/stand-in`.) It is grown and shrunk through the `Middleware`'s own
 //! number and restarted leader last, while a client writes all the time.
 
 use std::sync::Arc;
@@ -92,7 +92,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::OpenSaola))
     };
-    until("the platform's package and operator are on offer (deploy/local/stand-in/saola.sh up, operator)", 30, offered).await;
+    until("the platform's package and operator are on offer (end2end/stand-in/saola.sh up, operator)", 30, offered).await;
 
     let misread = CreateForm { name: "1e3".into(), ..form.clone() };
     let fault = CreateFault { field: Field::Name, fault: FieldFault::NotText { value: "1e3".into() } };

@@ -28,8 +28,8 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-const KIND: &str = include_str!("../../../deploy/local/operators/stackable-crd.yaml");
-const OBJECTS: &str = include_str!("../../../deploy/local/operators/stackable-objects.yaml");
+const KIND: &str = include_str!("../../../end2end/local/operators/stackable-crd.yaml");
+const OBJECTS: &str = include_str!("../../../end2end/local/operators/stackable-objects.yaml");
 const SET: &str = "zk-server-default";
 
 fn form(ensemble: &TestEnsemble) -> CreateForm {

@@ -35,7 +35,7 @@ fn row(services: &Services, place: &Place, name: &str) -> Option<OperatorRow> {
 
 async fn enabled(services: &Services) -> String {
     let enabled = || services.list_packages(&admin()).clusters.remove(0).packages.into_iter().find(|row| row.state.key() == "enabled");
-    until("a package is enabled (deploy/local/stand-in/saola.sh up, operator)", 30, async || enabled().is_some()).await;
+    until("a package is enabled (end2end/stand-in/saola.sh up, operator)", 30, async || enabled().is_some()).await;
     enabled().unwrap().name
 }
 

@@ -38,7 +38,7 @@ fn state(services: &Services, package: &str) -> Option<PackageState> {
 /// The package that serves now, once the panel has read it.
 async fn serving(services: &Services) -> String {
     let enabled = || rows(services).into_iter().find(|row| row.state == PackageState::Enabled);
-    until("a package is enabled (deploy/local/stand-in/saola.sh up, operator)", 30, async || enabled().is_some()).await;
+    until("a package is enabled (end2end/stand-in/saola.sh up, operator)", 30, async || enabled().is_some()).await;
     enabled().unwrap().name
 }
 

@@ -29,7 +29,7 @@ pub fn import_images() {
     let folder = tempfile::tempdir().unwrap();
     let archives = ["panel.tar", "postgres.tar"].map(|name| folder.path().join(name));
     let names = VERSIONS.map(|version| format!("{PANEL}:{version}"));
-    said(Command::new(local("image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
+    said(Command::new(local("../../deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
     said(Command::new(local("postgres-image.sh")).arg(&archives[1]).arg(POSTGRES));
     for archive in archives {
         let file = std::fs::File::open(archive).unwrap();
@@ -45,14 +45,14 @@ pub fn kubectl(namespace: &str, arguments: &[&str]) -> String {
 /// The chart in a namespace, with values.
 pub fn helm(verb: &str, namespace: &str, values: &[&str]) -> String {
     let mut command = node::script("helm");
-    command.args([verb, "panel"]).arg(local("../chart")).args(["--namespace", namespace]);
+    command.args([verb, "panel"]).arg(local("../../deploy/chart")).args(["--namespace", namespace]);
     said(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
 }
 
 /// The chart's objects with values, and what the API server says of them without keeping any.
 pub fn tried(values: &Path, arguments: &[&str]) -> (String, String) {
     let mut template = node::script("helm");
-    template.args(["template", "panel"]).arg(local("../chart")).args(["--namespace", "default", "--values"]).arg(values);
+    template.args(["template", "panel"]).arg(local("../../deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
     let objects = said(template.args(arguments));
     let file = values.with_extension("objects");
     std::fs::write(&file, &objects).unwrap();

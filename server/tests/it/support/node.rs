@@ -2,7 +2,7 @@
 
 use std::process::{Command, Output};
 
-/// A command of `deploy/local/node.sh`; the node's name comes after the verb.
+/// A command of `end2end/local/node.sh`; the node's name comes after the verb.
 pub fn script(verb: &str) -> Command {
     let mut command = Command::new(path());
     command.arg(verb).arg(name());
@@ -11,7 +11,7 @@ pub fn script(verb: &str) -> Command {
 
 /// Where `node.sh` lies; scripts of operators lie beside it.
 pub fn path() -> std::ffi::OsString {
-    let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/local/node.sh");
+    let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../end2end/local/node.sh");
     std::env::var_os("MENAGERIE_NODE_SH").unwrap_or_else(|| usual.into())
 }
 

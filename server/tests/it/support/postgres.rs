@@ -12,7 +12,7 @@ use sqlx::{
 
 use super::at_once;
 
-/// Of `deploy/local/postgres.sh`.
+/// Of `end2end/local/postgres.sh`.
 const OWNER: &str = "menagerie";
 const SUPERUSER: &str = "postgres";
 
@@ -78,7 +78,7 @@ impl Drop for TestDatabase {
 #[expect(clippy::disallowed_methods, reason = "tests are told by the environment which Postgres is theirs")]
 fn server_url() -> String {
     std::env::var("DATABASE_URL")
-        .expect("DATABASE_URL must name a Postgres on which tests may make databases, as `deploy/local/postgres.sh url` prints it")
+        .expect("DATABASE_URL must name a Postgres on which tests may make databases, as `end2end/local/postgres.sh url` prints it")
 }
 
 /// The same database, another role.

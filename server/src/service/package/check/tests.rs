@@ -4,7 +4,7 @@ use super::*;
 
 /// The example package of the local nodes.
 fn example() -> Files {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/local/stand-in/package");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/stand-in/package");
     let mut files = Files::from([("metadata.yaml".into(), fs::read(folder.join("metadata.yaml")).unwrap())]);
     for below in ["baselines", "actions", "configurations", "manifests"] {
         for entry in fs::read_dir(folder.join(below)).unwrap() {

@@ -2,7 +2,7 @@
 # dist.sh release|dev [image]: the release of this version for the machine it is made on, into dist/: an archive, a .deb, the image and the chart, with
 # checksums; or the image alone.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../../end2end/local/lib.sh"
 . "$LOCAL/step.sh"
 profile=${1:?release or dev}
 version=$(sed -n 's/^version = "\(.*\)"/\1/p' "$REPO/Cargo.toml" | head -n 1)
@@ -92,7 +92,7 @@ checksums() { (cd "$out" && sha256sum -- * >SHA256SUMS); }
 rm -rf "$out"
 mkdir -p "$out"
 step "Program and page" "$LOCAL/build.sh" "$profile"
-step "Image" "$LOCAL/image.sh" "$program" "$out/menagerie-$version-image-$machine.tar" "docker.io/library/menagerie:$version"
+step "Image" "$REPO/deploy/package/image.sh" "$program" "$out/menagerie-$version-image-$machine.tar" "docker.io/library/menagerie:$version"
 if [ "${2:-}" = image ]; then ls -l "$out"; exit; fi
 step "cargo-cyclonedx" "$LOCAL/tools.sh" cargo-cyclonedx
 step "Manual, completion, licences, SBOM" contents "$work/contents"

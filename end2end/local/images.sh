@@ -6,7 +6,7 @@ set -euo pipefail
 [ -f "$IMAGES" ] && exit 0
 need jlink "Install JDK 17: apt-get install openjdk-17-jdk-headless"
 need mvn "Install Maven: apt-get install maven"
-need busybox "Run deploy/local/packages.sh"
+need busybox "Run end2end/local/packages.sh"
 mkdir -p "$MENAGERIE_CACHE"
 work=$(mktemp -d "$MENAGERIE_CACHE/.images-XXXXXX")
 trap 'rm -rf "$work"' EXIT

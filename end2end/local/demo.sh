@@ -10,8 +10,8 @@ RUN=$STATE/$DEMO
 LISTEN=${MENAGERIE_LISTEN:-127.0.0.1:8080}
 INDEX=${MENAGERIE_INDEX:-1}
 . "$LOCAL/process.sh"
-. "$LOCAL/demo/ensembles.sh"
-. "$LOCAL/demo/people.sh"
+. "$REPO/end2end/demo/ensembles.sh"
+. "$REPO/end2end/demo/people.sh"
 
 node_of() { if [ "$DEMO" = demo ]; then echo "$1"; else echo "$DEMO-$1"; fi; }
 
@@ -140,7 +140,7 @@ farewell() {
 
   Three things to try:
   1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and the panel says what that means.
-  2. Look at orders / zk-orders while you run   deploy/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
+  2. Look at orders / zk-orders while you run   end2end/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
   3. Create an ensemble, restart it (followers one by one, the leader last) and scale it from 3 to 5: each begins with a plan.
 
   Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.
@@ -153,7 +153,7 @@ down() {
   stop rest
   stop panel
   stop clients
-  "$LOCAL/stand-in/saola.sh" down "$(node_of beta)"
+  "$REPO/end2end/stand-in/saola.sh" down "$(node_of beta)"
   for name in alpha beta; do "$LOCAL/node.sh" down "$(node_of "$name")"; done
   "$LOCAL/postgres.sh" down "$DEMO"
   rm -rf "$RUN"

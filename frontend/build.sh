@@ -2,7 +2,7 @@
 # frontend.sh dev|release: the page as the server hands it out, into $SITE: pkg/menagerie.{js,wasm,css} and the assets.
 # The same four steps as `cargo leptos build`, without its long installation: cargo, bindgen, the style sheets as one, and wasm-opt for a release.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../end2end/local/lib.sh"
 profile=${1:?dev or release}
 part=$SITE.part
 export PATH=$REPO/end2end/node_modules/.bin:$PATH # its wasm-opt before Debian's, which is too old and breaks the page

@@ -5,7 +5,7 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 cd "$REPO"
-asked=$({ echo "$CARGO_DENY_VERSION"; cat deny.toml Cargo.lock Cargo.toml ./*/Cargo.toml deploy/local/*/Cargo.toml; } | sha256sum | cut -c1-64)
+asked=$({ echo "$CARGO_DENY_VERSION"; cat deny.toml Cargo.lock Cargo.toml ./*/Cargo.toml ./*/*/Cargo.toml end2end/demo/clients/Cargo.toml; } | sha256sum | cut -c1-64)
 if [ "$(cat "$LOCAL/deny.checked")" = "$asked" ]; then
   echo "passed before, and nothing it follows from has changed since"
   exit
@@ -13,4 +13,4 @@ fi
 "$LOCAL/tools.sh" cargo-deny
 "$TOOLS/cargo-deny-$CARGO_DENY_VERSION/bin/cargo-deny" check bans licenses sources
 echo "$asked" >"$LOCAL/deny.checked"
-echo "commit deploy/local/deny.checked"
+echo "commit end2end/local/deny.checked"

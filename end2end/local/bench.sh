@@ -78,7 +78,7 @@ node() {
 }
 
 players() {
-  runs kwok || start kwok "$KWOK/kwok" --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --config "$KWOK/stages.yaml" --config "$LOCAL/bench/pods.yaml" \
+  runs kwok || start kwok "$KWOK/kwok" --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --config "$KWOK/stages.yaml" --config "$REPO/end2end/bench/pods.yaml" \
     --manage-all-nodes=false --manage-nodes-with-annotation-selector=kwok.x-k8s.io/node=fake --node-lease-duration-seconds=40
   runs farm || start farm "$(binary menagerie-bench)" farm ${NO_ADMIN_SERVERS:+--without-admin-servers}
   until_ok 30 grep -q 'the farm answers' "$RUN/farm.log"
@@ -86,7 +86,7 @@ players() {
 
 # The demo's single server, with a heap for that many znodes and the JVM's usual compiler and collector.
 znodes() {
-  kube apply -f "$LOCAL/demo/zk-single.yaml"
+  kube apply -f "$REPO/end2end/demo/zk-single.yaml"
   kube set env -n legacy statefulset/zk-single ZK_SERVER_HEAP=3072 JDK_JAVA_OPTIONS=-Xms3g
   long_log
   kube rollout status -n legacy statefulset/zk-single --timeout=180s

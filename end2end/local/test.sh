@@ -58,7 +58,7 @@ export GOGC=300
 
 clean_up() {
   local name
-  "$LOCAL/stand-in/saola.sh" down test || true
+  "$REPO/end2end/stand-in/saola.sh" down test || true
   for name in test lone; do "$LOCAL/node.sh" down "$name" || true; done
   "$LOCAL/postgres.sh" down test || true
   "$LOCAL/harm.sh" down || true
@@ -91,9 +91,9 @@ cluster() {
   step "Node test" "$LOCAL/node.sh" up test "$INDEX"
   step "pravega operator" "$LOCAL/operators/pravega.sh" up test
   step "Stackable's kind" "$LOCAL/operators/stackable.sh" kind test
-  step "Stand-in for OpenSaola's operator" "$LOCAL/stand-in/saola.sh" up test
+  step "Stand-in for OpenSaola's operator" "$REPO/end2end/stand-in/saola.sh" up test
   # An operator of the platform's own, which watches nothing but its own namespace: the other one runs every ensemble here.
-  step "Its MiddlewareOperator" "$LOCAL/stand-in/saola.sh" operator test middleware-operator zk-operator middleware-operator
+  step "Its MiddlewareOperator" "$REPO/end2end/stand-in/saola.sh" operator test middleware-operator zk-operator middleware-operator
   tests_on test
   if "$all"; then
     checked "Postgres and cluster" tests --test-threads 4
@@ -105,7 +105,7 @@ cluster() {
     checked "Postgres and cluster" tests --test-threads 4 "${long[@]}"
     checked "Least privilege" tests --ignored --nocapture the_tests_asked_for_nothing_but
   fi
-  "$LOCAL/stand-in/saola.sh" down test
+  "$REPO/end2end/stand-in/saola.sh" down test
   "$LOCAL/node.sh" down test
 }
 
@@ -121,7 +121,7 @@ lone() {
 
 # What people download: each part is opened, and the program in the .deb runs.
 release() {
-  nice "$LOCAL/dist.sh" dev
+  nice "$REPO/deploy/package/dist.sh" dev
   local folder
   folder=$(mktemp -d)
   (cd "$REPO/dist" && sha256sum --check --quiet SHA256SUMS && tar -xzf menagerie-*-linux-*.tar.gz -C "$folder" && dpkg-deb -x menagerie_*.deb "$folder")

@@ -11,7 +11,7 @@ beta() { "$LOCAL/node.sh" kubectl "$(node_of beta)" "$@"; }
 written() {
   local cluster=$1 name
   shift
-  for name in "$@"; do "$cluster" apply -f "$LOCAL/demo/zk-$name.yaml" || return; done
+  for name in "$@"; do "$cluster" apply -f "$REPO/end2end/demo/zk-$name.yaml" || return; done
 }
 
 # serving: until those do. A member that is broken on purpose is not waited for.
@@ -25,10 +25,10 @@ serves() { "$1" rollout status -n "$2" "statefulset/$3" --timeout=180s; }
 # own way and owns what that owns.
 made_by_operators() {
   "$LOCAL/operators/pravega.sh" up "$(node_of alpha)"
-  alpha apply -f "$LOCAL/demo/zk-events.yaml"
-  "$LOCAL/stand-in/saola.sh" up "$(node_of beta)"
-  "$LOCAL/stand-in/saola.sh" operator "$(node_of beta)" middleware-operator zk-operator
-  beta apply -f "$LOCAL/demo/zk-ledger.yaml"
+  alpha apply -f "$REPO/end2end/demo/zk-events.yaml"
+  "$REPO/end2end/stand-in/saola.sh" up "$(node_of beta)"
+  "$REPO/end2end/stand-in/saola.sh" operator "$(node_of beta)" middleware-operator zk-operator
+  beta apply -f "$REPO/end2end/demo/zk-ledger.yaml"
   "$LOCAL/operators/stackable.sh" up "$(node_of alpha)" metrics zk-metrics
   # Not there at once: an operator makes its StatefulSet when it gets to it.
   until_ok 180 serves alpha events zk-events

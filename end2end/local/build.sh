@@ -5,11 +5,11 @@ set -euo pipefail
 profile=${1:?dev or release}
 cd "$REPO"
 if [ "$profile" = release ]; then
-  "$LOCAL/frontend.sh" release
+  "$REPO/frontend/build.sh" release
   # Not erased, as the page of a release: see .cargo/config.toml.
   RUSTFLAGS='' MENAGERIE_PAGE=$SITE/pkg cargo build --release -p menagerie -p menagerie-clients -p saola-stand-in
 else
   # All that the tests build, too: chosen together, cargo unites the same features of dependencies, and builds them once for both.
   cargo build --workspace --exclude frontend
-  "$LOCAL/frontend.sh" dev
+  "$REPO/frontend/build.sh" dev
 fi

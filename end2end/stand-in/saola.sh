@@ -3,10 +3,10 @@
 # The stand-in for OpenSaola's operator on a local node: a process of this machine beside the node. `up` brings its CRDs, starts it and publishes the
 # example package; `operator` has it install the real pravega operator. Its program: cargo build --workspace --exclude frontend --bin saola-stand-in.
 set -euo pipefail
-. "$(dirname "$0")/../lib.sh"
+. "$(dirname "$0")/../local/lib.sh"
 verb=${1:?up, down, publish or operator} node=${2:?a NODE}
 shift 2
-STAND_IN=$LOCAL/stand-in
+STAND_IN=$REPO/end2end/stand-in
 RUN=$STATE/stand-in/$node
 . "$LOCAL/process.sh"
 kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }

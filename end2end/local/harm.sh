@@ -14,9 +14,9 @@ up() {
   mkdir -p "$RUN"
   step "Node harm" "$LOCAL/node.sh" up harm "$INDEX"
   step "pravega operator on harm" "$LOCAL/operators/pravega.sh" up harm
-  step "Stand-in for OpenSaola's operator on harm" "$LOCAL/stand-in/saola.sh" up harm
+  step "Stand-in for OpenSaola's operator on harm" "$REPO/end2end/stand-in/saola.sh" up harm
   # Of the platform's own, for its own namespace: the other one runs every ensemble here.
-  step "Its MiddlewareOperator on harm" "$LOCAL/stand-in/saola.sh" operator harm middleware-operator zk-operator middleware-operator
+  step "Its MiddlewareOperator on harm" "$REPO/end2end/stand-in/saola.sh" operator harm middleware-operator zk-operator middleware-operator
 }
 
 # Each play has an empty database, so that whatever lacks in it is this play's.
@@ -48,7 +48,7 @@ again() {
 }
 
 down() {
-  "$LOCAL/stand-in/saola.sh" down harm
+  "$REPO/end2end/stand-in/saola.sh" down harm
   "$LOCAL/node.sh" down harm
   "$LOCAL/postgres.sh" down harm
   rm -rf "$RUN"
