@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 /// An ensemble of no members: enough to be found.
-const OPTED_IN: &str = include_str!("fixtures/opted_in.yaml");
+const OPTED_IN: &str = include_str!("../fixtures/opted_in.yaml");
 
 /// The way to the same cluster over a wire that can be cut.
 pub async fn wired_kubeconfig() -> (Wire, NamedTempFile) {

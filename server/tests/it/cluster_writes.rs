@@ -15,7 +15,7 @@ use crate::support::kube::{Site, spec};
 async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
     let site = Site::among_others(Route::Auto).await;
     let cluster = &site.cluster;
-    site.write(include_str!("fixtures/opted_in.yaml")).await;
+    site.write(include_str!("../fixtures/opted_in.yaml")).await;
     // Its controller may still be writing the new object's status, which makes what was read a moment ago late.
     site.until("a write that is not late", async || {
         let seen = cluster.replicas_of(&site.namespace, "zk-opted").await.unwrap().unwrap();

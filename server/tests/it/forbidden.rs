@@ -159,14 +159,14 @@ async fn roles_that_are_bound_in_one_namespace_count_in_that_one() {
 #[tokio::test]
 async fn an_api_server_that_cannot_stream_lists_is_read_all_the_same() {
     let site = Site::new(Route::Auto).await;
-    site.write(include_str!("fixtures/opted_in.yaml")).await;
+    site.write(include_str!("../fixtures/opted_in.yaml")).await;
     let older = OlderApiServer::start().await;
     let file = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
     let (cluster, watching) = watched(file.path().into(), Route::Auto, None).await;
     site.until("all of it", async || cluster.state().ready.then_some(())).await;
     let now = app::model::Timestamp::from_ms(0);
     assert_eq!(cluster.observe(&site.namespace, "zk-opted", now).len(), 1);
-    site.write(&include_str!("fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
+    site.write(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
     site.until("what changes later", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
     site.until("what stands on packages, too", async || (!cluster.packages().is_unread).then_some(())).await;
     assert_eq!(cluster.forbidden(), []);

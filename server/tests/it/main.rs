@@ -1,75 +1,39 @@
-//! Integration tests against real parts: the local node, real members, a real Postgres.
+//! Integration tests that need no kubelet.
 
 #![expect(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test fails by panicking")]
 
+#[path = "../support/mod.rs"]
+mod support;
+
 mod access;
 mod access_matrix;
-mod alert_faults;
 mod alerts;
 mod archive;
 mod backups;
 mod bad_input;
 mod base;
 mod cluster_access;
-mod cluster_bundle;
-mod cluster_discovery;
 mod cluster_silence;
 mod cluster_writes;
 mod command;
-mod command_platform;
 mod command_znodes;
-mod company;
 mod configuration;
-mod create_data;
-mod create_first;
 mod credentials;
 mod credentials_tls;
 mod doors;
-mod driver_opensaola;
-mod driver_pravega;
-mod driver_pravega_votes;
-mod driver_stackable;
 mod forbidden;
-mod forecasts;
-mod installed;
-mod kept_volumes;
 mod language;
 mod least_privilege;
 mod live;
 mod local;
-mod logs;
 mod maintain;
 mod metrics;
 mod nodes;
 mod notes;
-mod operation_alone;
-mod operation_before;
-mod operation_configure;
-mod operation_copies;
-mod operation_delete;
-mod operation_idle;
-mod operation_late;
-mod operation_life;
-mod operation_lost_node;
-mod operation_pod_template;
-mod operation_quorum;
-mod operation_refused;
-mod operation_repair;
-mod operation_replace;
-mod operation_restart;
-mod operation_resume;
-mod operation_silence;
-mod operation_stop;
-mod operation_trigger;
-mod operation_upgrade;
-mod operation_votes;
-mod operators;
-mod packages;
 mod page_files;
 mod released;
 mod rest;
 mod rest_access;
-mod rest_curl;
 mod rest_document;
 mod rest_limits;
 mod rest_retries;
@@ -84,11 +48,8 @@ mod surroundings;
 mod timeline;
 mod timeline_charts;
 mod timeline_order;
-mod traps;
-mod wild;
 mod zk_members;
 mod zk_probe;
-mod zk_reconfig;
 mod zk_writes;
 mod zk_znodes;
 mod znode_changes;
@@ -96,38 +57,8 @@ mod znode_sessions;
 mod znode_trees;
 mod znode_usage;
 
-mod support {
-    pub mod actor;
-    pub mod api_wire;
-    pub mod asked;
-    pub mod at_once;
-    pub mod authority;
-    pub mod bucket;
-    pub mod door;
-    pub mod ensemble;
-    pub mod events;
-    pub mod identity;
-    pub mod installed;
-    pub mod kube;
-    pub mod labelled;
-    pub mod made;
-    pub mod member_wire;
-    pub mod members;
-    pub mod node;
-    pub mod operations;
-    pub mod operators;
-    pub mod packages;
-    pub mod panel;
-    pub mod people;
-    pub mod pooler;
-    pub mod postgres;
-    pub mod process;
-    pub mod provider;
-    pub mod proxy;
-    pub mod receivers;
-    pub mod sessions;
-    pub mod shell;
-    pub mod silent;
-    pub mod wire;
-    pub mod writer;
+/// Tests against programs that only Debian or a Go compiler can provide. They are ignored by default; `make test-external` runs them.
+mod external {
+    mod company;
+    mod forecasts;
 }

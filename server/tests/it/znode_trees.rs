@@ -20,7 +20,7 @@ use crate::support::{
 /// Data as hex and ACL, by the path below the tree.
 async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (String, String)> {
     let mut python = Command::new("/usr/bin/python3");
-    python.args(["-c", include_str!("fixtures/second_opinion.py"), &members.addresses[0].to_string()]).args(arguments);
+    python.args(["-c", include_str!("../fixtures/second_opinion.py"), &members.addresses[0].to_string()]).args(arguments);
     let output = python.output().await.unwrap();
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
 }

@@ -13,9 +13,9 @@ use server::{
 
 use crate::support::kube::Site;
 
-const BY_HAND: &str = include_str!("fixtures/by_hand.yaml");
+const BY_HAND: &str = include_str!("../fixtures/by_hand.yaml");
 /// Another ensemble whose pods have the label that the Service selects.
-const TWIN: &str = include_str!("fixtures/of_one_label.yaml");
+const TWIN: &str = include_str!("../fixtures/of_one_label.yaml");
 
 #[tokio::test]
 async fn a_hand_written_ensemble_is_found_and_followed() {

@@ -22,7 +22,7 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confirmed() {
     let database = TestDatabase::new().await;
-    let shape = Shape { zoo_cfg: include_str!("fixtures/weighted.cfg"), ..Shape::default() };
+    let shape = Shape { zoo_cfg: include_str!("../fixtures/weighted.cfg"), ..Shape::default() };
     let ensemble = TestEnsemble::shaped(&test_cluster(), 3, &shape).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let (services, name) = (&panel.panel.services, ensemble.name());

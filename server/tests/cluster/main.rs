@@ -1,0 +1,55 @@
+//! Integration tests on real pods of a local Kubernetes node.
+
+#![expect(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test fails by panicking")]
+
+#[path = "../support/mod.rs"]
+mod support;
+
+mod cluster_bundle;
+mod cluster_discovery;
+mod command_platform;
+mod create_data;
+mod create_first;
+mod driver_opensaola;
+mod driver_pravega;
+mod driver_pravega_votes;
+mod driver_stackable;
+mod installed;
+mod kept_volumes;
+mod logs;
+mod operation_alone;
+mod operation_before;
+mod operation_configure;
+mod operation_copies;
+mod operation_late;
+mod operation_pod_template;
+mod operation_quorum;
+mod operation_refused;
+mod operation_repair;
+mod operation_replace;
+mod operation_resume;
+mod operation_silence;
+mod operation_stop;
+mod operation_trigger;
+mod operation_upgrade;
+mod operation_votes;
+mod operators;
+mod packages;
+mod rest_curl;
+mod traps;
+mod wild;
+mod zk_reconfig;
+
+/// Create, scale, restart and delete: what `.ci/run` runs of this program.
+mod smoke {
+    mod operation_delete;
+    mod operation_life;
+    mod operation_restart;
+}
+
+/// Tests that disturb a whole cluster, and so get a node of their own.
+mod lone {
+    mod alert_faults;
+    mod operation_idle;
+    mod operation_lost_node;
+}

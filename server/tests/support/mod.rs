@@ -1,0 +1,37 @@
+//! Helpers that both test programs, `it` and `cluster`, compile.
+
+#![expect(dead_code, reason = "each test program uses only a part")]
+
+pub mod actor;
+pub mod api_wire;
+pub mod asked;
+pub mod at_once;
+pub mod authority;
+pub mod bucket;
+pub mod door;
+pub mod ensemble;
+pub mod events;
+pub mod identity;
+pub mod installed;
+pub mod kube;
+pub mod labelled;
+pub mod made;
+pub mod member_wire;
+pub mod members;
+pub mod node;
+pub mod operations;
+pub mod operators;
+pub mod packages;
+pub mod panel;
+pub mod people;
+pub mod pooler;
+pub mod postgres;
+pub mod process;
+pub mod provider;
+pub mod proxy;
+pub mod receivers;
+pub mod sessions;
+pub mod shell;
+pub mod silent;
+pub mod wire;
+pub mod writer;
