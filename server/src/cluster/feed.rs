@@ -167,6 +167,8 @@ impl Fault {
         match status.code {
             410 => Fault::Expired,
             422 => Fault::NoStreamingLists,
+            // The API server can stream, but its etcd is older than 3.4.31 or 3.5.13. Only the message says so.
+            500 if status.message.contains("RequestWatchProgress") => Fault::NoStreamingLists,
             403 => Fault::Forbidden,
             _ => Fault::Other,
         }
