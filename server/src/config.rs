@@ -11,6 +11,7 @@ mod load;
 mod oidc;
 mod person;
 mod prometheus;
+mod toml_format;
 
 use std::{net::SocketAddr, path::PathBuf};
 

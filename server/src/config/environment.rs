@@ -113,7 +113,9 @@ fn put(place: &mut Value, path: &[String], value: Value) -> Result<(), String> {
 
 #[cfg(test)]
 mod tests {
-    use figment::providers::{Format, Toml};
+    use figment::providers::Format;
+
+    use crate::config::toml_format::Toml;
     use serde::Deserialize;
 
     use super::*;

@@ -7,14 +7,14 @@ use std::{
 
 use figment::{
     Figment,
-    providers::{Format, Serialized, Toml},
+    providers::{Format, Serialized},
 };
 
 use secrecy::SecretString;
 
 use super::{
     ClusterConfig, Config, ConfigError, FirstAdminConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig,
-    environment::Environment,
+    environment::Environment, toml_format::Toml,
 };
 
 impl ClusterConfig {

@@ -1,7 +1,6 @@
-use figment::{
-    Figment,
-    providers::{Format, Toml},
-};
+use figment::{Figment, providers::Format};
+
+use crate::config::toml_format::Toml;
 
 use super::*;
 
