@@ -8,6 +8,7 @@ use std::{
     env,
     error::Error,
     ffi::OsStr,
+    fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -26,10 +27,26 @@ fn main() -> Result<(), Box<dyn Error>> {
         None => out.join("none"),
     };
     if page.exists() {
+        check_erasure(&page)?;
         println!("cargo:rerun-if-changed={}", page.display());
     }
     println!("cargo:rustc-env=MENAGERIE_PAGE_INSIDE={}", page.display());
     Ok(())
+}
+
+fn server_erases_components() -> bool {
+    env::var_os("CARGO_CFG_ERASE_COMPONENTS").is_some()
+}
+
+/// Refuses a page that could not hydrate what this server renders. One with erased components exports a marker (`frontend/src/lib.rs`).
+fn check_erasure(page: &Path) -> Result<(), Box<dyn Error>> {
+    let script = page.join("menagerie.js");
+    let text = fs::read_to_string(&script).map_err(|error| format!("could not read {}: {error}", script.display()))?;
+    if text.contains("erases_components") == server_erases_components() {
+        return Ok(());
+    }
+    Err(format!("the page in {} and the server differ in `--cfg erase_components`: build both with the same RUSTFLAGS", page.display())
+        .into())
 }
 
 /// Whether the compiler has a standard library for browsers.
@@ -52,9 +69,10 @@ fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         let ended = cargo.args(arguments).args(last).status()?;
         if ended.success() { Ok(()) } else { Err(format!("cargo {}: {ended}", arguments.join(" ")).into()) }
     };
+    let erasure = if server_erases_components() { " --cfg erase_components" } else { "" };
     // By what its functions refer to, the program is parted.
     cargo(
-        "-C link-arg=--emit-relocs",
+        &format!("-C link-arg=--emit-relocs{erasure}"),
         &["build", "--locked", "-p", "frontend", "--lib", "--target", TARGET, "--profile", "wasm-release"],
         &[],
     )?;

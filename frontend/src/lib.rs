@@ -17,3 +17,8 @@ pub async fn hydrate() {
         let _ = root.set_attribute("data-hydrated", "true");
     }
 }
+
+/// Does nothing. Its name in the generated JavaScript tells `server/build.rs` how the page was compiled.
+#[cfg(erase_components)]
+#[wasm_bindgen]
+pub fn erases_components() {}
