@@ -9,6 +9,7 @@ pub mod backend;
 pub mod error;
 mod layout;
 pub mod model;
+mod on_demand;
 mod pages;
 mod parts;
 pub mod routes;

@@ -10,9 +10,24 @@ use crate::{App, routes, state, words::language};
 /// Icons and marks, each once.
 const SPRITE: &str = include_str!("shell/sprite.svg");
 
-/// The document of every page. Without scripts it works, too.
-pub fn shell(has_scripts: bool) -> impl IntoView {
-    provide_policy();
+/// The form in which the server has the page's program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scripts {
+    /// Not at all. Pages work, but don't update by themselves.
+    None,
+    /// In one file, as `cargo leptos` builds it.
+    Whole,
+    /// With parts that are downloaded on demand.
+    Split,
+}
+
+/// Renders the document of every page. `reload_port` is where `cargo leptos watch` announces a new build.
+pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
+    provide_policy(reload_port);
+    let auto_reload = reload_port.map(|port| {
+        let options = LeptosOptions::builder().output_name("menagerie").reload_port(u32::from(port)).build();
+        view! { <AutoReload options/> }
+    });
     let file = |path| routes::at(path).to_string();
     view! {
         <!DOCTYPE html>
@@ -22,7 +37,8 @@ pub fn shell(has_scripts: bool) -> impl IntoView {
                 <meta name="viewport" content="width=device-width, initial-scale=1"/>
                 <link rel="icon" href=file("/mark.svg") type="image/svg+xml"/>
                 <link rel="stylesheet" href=file("/pkg/menagerie.css")/>
-                {has_scripts.then(|| view! { <Scripts/> })}
+                {(scripts != Scripts::None).then(|| view! { <Hydration is_split={scripts == Scripts::Split}/> })}
+                {auto_reload}
                 <MetaTags/>
             </head>
             <body>
@@ -35,17 +51,17 @@ pub fn shell(has_scripts: bool) -> impl IntoView {
 
 /// Loads the page's program beside the document, and lets it take over. Leptos' own component names the files by how its crate was compiled.
 #[component]
-fn Scripts() -> impl IntoView {
+fn Hydration(is_split: bool) -> impl IntoView {
     let [script, parts, program] = ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::at(path).to_string());
     let is_fleet = use_context::<http::request::Parts>().is_some_and(|request| request.uri.path() == "/");
-    let words = (!is_fleet).then(|| {
+    let words = (is_split && !is_fleet).then(|| {
         let href = routes::at(&format!("/pkg/split_{}_pages.wasm", language().part())).to_string();
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
     });
     let start = format!("import start, {{ hydrate }} from '{script}'; start({{ module_or_path: '{program}' }}).then(hydrate);");
     view! {
         <link rel="modulepreload" href=script nonce=use_nonce()/>
-        <link rel="modulepreload" href=parts nonce=use_nonce()/>
+        {is_split.then(|| view! { <link rel="modulepreload" href=parts nonce=use_nonce()/> })}
         <link rel="preload" href=program r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/>
         {words}
         <script type="module" nonce=use_nonce()>{start}</script>
@@ -53,11 +69,12 @@ fn Scripts() -> impl IntoView {
 }
 
 /// Only our own scripts run. A page with a nonce must not be kept by anyone.
-fn provide_policy() {
+fn provide_policy(reload_port: Option<u16>) {
     let (Some(nonce), Some(response)) = (use_nonce(), use_context::<ResponseOptions>()) else { return };
+    let reload = reload_port.map(|port| format!("; connect-src 'self' ws://*:{port}")).unwrap_or_default();
     let policy = format!(
         "default-src 'self'; script-src 'self' 'nonce-{nonce}' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; \
-         object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+         object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'{reload}"
     );
     if let Ok(value) = HeaderValue::from_str(&policy) {
         response.insert_header(header::CONTENT_SECURITY_POLICY, value);

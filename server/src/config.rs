@@ -4,6 +4,7 @@
 mod alerts;
 mod backup;
 mod budget;
+mod cargo_leptos;
 mod check;
 mod defaults;
 mod environment;
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
 pub use backup::{BackupConfig, BucketConfig};
+pub use cargo_leptos::CargoLeptos;
 pub use check::ConfigError;
 pub use oidc::OidcConfig;
 pub use person::{kubeconfigs, program_folders};

@@ -12,8 +12,15 @@ use std::{
 };
 
 use clap::Args;
+use secrecy::SecretString;
 
-use crate::{cluster, config::Config, serve, service::Services};
+use self::folder::Folder;
+use crate::{
+    cluster,
+    config::{CargoLeptos, ClusterConfig, Config},
+    serve,
+    service::Services,
+};
 
 /// Where it listens unless somebody says otherwise, if that is free.
 const USUAL: &str = "127.0.0.1:8080";
@@ -31,23 +38,50 @@ pub struct Local {
 
 /// Runs until it is told to stop.
 pub async fn run(local: &Local) -> ExitCode {
-    match start(local).await {
-        Ok(code) => code,
-        Err(why) => {
-            eprintln!("menagerie: {why}");
-            ExitCode::FAILURE
-        }
-    }
+    report(start(local).await)
+}
+
+/// Runs as the server of `cargo leptos`, with its files and address.
+///
+/// Its data is in `.local/leptos` of the checkout, so that a development build never migrates the data of `menagerie local`.
+pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
+    let clusters = cluster::of_kubeconfigs().unwrap_or_else(|why| {
+        eprintln!("menagerie: {why}");
+        Vec::new()
+    });
+    let configure = |database_url, clusters| Config {
+        site_root: Some(leptos.site_root),
+        ..Config::for_one_person(leptos.listen, database_url, clusters)
+    };
+    report(async { serve_from(Folder::at(Path::new(".local/leptos"))?, clusters, configure, false).await }.await)
+}
+
+fn report(result: Result<ExitCode, String>) -> ExitCode {
+    result.unwrap_or_else(|why| {
+        eprintln!("menagerie: {why}");
+        ExitCode::FAILURE
+    })
 }
 
 async fn start(local: &Local) -> Result<ExitCode, String> {
     let clusters = cluster::of_kubeconfigs()?;
-    let folder = folder::Folder::open()?;
+    let folder = Folder::open()?;
+    let listen = local.listen.map_or_else(free, Ok)?;
+    serve_from(folder, clusters, |database_url, clusters| Config::for_one_person(listen, database_url, clusters), !local.no_browser).await
+}
+
+/// Starts the folder's Postgres, and serves with the configuration that `configure` makes of its URL.
+async fn serve_from(
+    folder: Folder,
+    clusters: Vec<ClusterConfig>,
+    configure: impl FnOnce(SecretString, Vec<ClusterConfig>) -> Config,
+    is_seen: bool,
+) -> Result<ExitCode, String> {
     let postgres = postgres::Postgres::start(&folder).await?;
     println!("{} kept in {}. Ctrl-C ends it.", counted(clusters.len()), folder.path().display());
-    let mut config = Config::for_one_person(local.listen.map_or_else(free, Ok)?, postgres.url(), clusters);
+    let mut config = configure(postgres.url(), clusters);
     config.encryption_key_file = Some(folder.key()?);
-    let (is_seen, note) = (!local.no_browser, folder.note());
+    let note = folder.note();
     let code = serve::run_and(config, async move |services, address| greet(&services, &note, address, is_seen).await).await;
     postgres.stop().await;
     // Held until its Postgres has stopped: whoever comes next finds neither.

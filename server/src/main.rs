@@ -5,7 +5,7 @@ use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 use clap::{CommandFactory, Parser, Subcommand};
 use server::{
     command,
-    config::{Config, ConfigError},
+    config::{CargoLeptos, Config, ConfigError},
     local::{self, Local},
     maintain::{self, Maintain},
 };
@@ -55,6 +55,10 @@ enum Command {
 
 #[tokio::main]
 async fn main() -> ExitCode {
+    // `cargo leptos watch` starts the program without arguments.
+    if let Some(leptos) = CargoLeptos::from_environment().filter(|_| std::env::args_os().len() == 1) {
+        return local::run_for_cargo_leptos(leptos).await;
+    }
     let cli = Cli::parse();
     match &cli.command {
         Command::Serve { listen } => match configured(Config::load(cli.config.as_deref(), *listen)) {

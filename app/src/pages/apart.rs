@@ -2,14 +2,12 @@
 //! are those of their files (`pkg/split_*.wasm`); what two parts need comes as a file of its own.
 
 use futures::future::join;
-use leptos::{
-    prelude::*,
-    wasm_split::{SplitLoaderError, wasm_split},
-};
+use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use leptos_router::ChooseView;
 
 use super::{Status, fleet::Fleet};
 use crate::{
+    on_demand::on_demand,
     state::arrive_late,
     ui::{NotLoaded, erased},
     words::load_for_pages,
@@ -36,12 +34,14 @@ macro_rules! apart {
         $(mod $part {
             use super::*;
 
-            #[wasm_split($part, wasm_split_path = leptos::wasm_split, fallible)]
-            pub fn $part(page: Page) -> Result<Draw, SplitLoaderError> {
-                Ok(match page {
-                    $(Page::$Page => || erased(crate::pages::$file::$Page()),)*
-                    _ => not_loaded,
-                })
+            on_demand! {
+                $part,
+                pub fn $part(page: Page) -> Result<Draw, SplitLoaderError> {
+                    Ok(match page {
+                        $(Page::$Page => || erased(crate::pages::$file::$Page()),)*
+                        _ => not_loaded,
+                    })
+                }
             }
         })*
     };

@@ -1,13 +1,11 @@
 //! What a resource fails with, and how that is shown. The fleet comes without the code that reads and shows errors, and fetches it when it has one.
 
-use leptos::{
-    prelude::*,
-    wasm_split::{SplitLoaderError, wasm_split},
-};
+use leptos::{prelude::*, wasm_split::SplitLoaderError};
 
 use super::{NotLoaded, Problem, erased};
 use crate::{
     error::{AppError, UnreadError},
+    on_demand::on_demand,
     words::load_for_pages,
 };
 
@@ -41,7 +39,9 @@ pub async fn load_problems() -> Option<Show> {
     show.filter(|_| has_words)
 }
 
-#[wasm_split(problems, wasm_split_path = leptos::wasm_split, fallible)]
-fn problems() -> Result<Show, SplitLoaderError> {
-    Ok(|error| erased(view! { <Problem error=error.read()/> }))
+on_demand! {
+    problems,
+    fn problems() -> Result<Show, SplitLoaderError> {
+        Ok(|error| erased(view! { <Problem error=error.read()/> }))
+    }
 }

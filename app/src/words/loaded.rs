@@ -7,22 +7,27 @@ use std::{
 
 use leptos::{
     prelude::{ArcTrigger, Notify, Track},
-    wasm_split::{SplitLoaderError, wasm_split},
+    wasm_split::SplitLoaderError,
 };
 
 use super::{Language, PageWords, Words, en, language, zh};
+use crate::on_demand::on_demand;
 
 static PAGES: OnceLock<&'static PageWords> = OnceLock::new();
 static PAGES_CAME: LazyLock<ArcTrigger> = LazyLock::new(ArcTrigger::new);
 
-#[wasm_split(english_pages, wasm_split_path = leptos::wasm_split, fallible)]
-fn english_pages() -> Result<&'static PageWords, SplitLoaderError> {
-    Ok(&en::PAGES)
+on_demand! {
+    english_pages,
+    fn english_pages() -> Result<&'static PageWords, SplitLoaderError> {
+        Ok(&en::PAGES)
+    }
 }
 
-#[wasm_split(chinese_pages, wasm_split_path = leptos::wasm_split, fallible)]
-fn chinese_pages() -> Result<&'static PageWords, SplitLoaderError> {
-    Ok(&zh::PAGES)
+on_demand! {
+    chinese_pages,
+    fn chinese_pages() -> Result<&'static PageWords, SplitLoaderError> {
+        Ok(&zh::PAGES)
+    }
 }
 
 /// Fetches the words of all other pages in the document's language, and answers whether they came.

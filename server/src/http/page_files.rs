@@ -4,6 +4,7 @@ mod inside;
 
 use std::path::Path;
 
+use app::shell::Scripts;
 use axum::{
     Router,
     http::{HeaderValue, header},
@@ -40,10 +41,12 @@ pub fn router(state: &AppState) -> Router<AppState> {
         .nest_service("/mark.svg", ServiceBuilder::new().layer(ask_again).service(ServeFile::new(root.join("mark.svg"))))
 }
 
-/// Whether pages can have scripts. Without them all of them work, but do not change by themselves; that is told once, here.
-pub fn have_scripts(site_root: Option<&Path>) -> bool {
-    let lacks = |file: &&&str| site_root.map_or(!inside::has(file), |root| !root.join(file).is_file());
-    let Some(missing) = SCRIPTS.iter().find(lacks) else { return true };
+/// Finds out which scripts pages can have. Without any all pages work, but do not change by themselves; that is logged once, here.
+pub fn find_scripts(site_root: Option<&Path>) -> Scripts {
+    let has = |file: &str| site_root.map_or_else(|| inside::has(file), |root| root.join(file).is_file());
+    let Some(missing) = SCRIPTS.into_iter().find(|file| !has(file)) else {
+        return if has("pkg/parts.js") { Scripts::Split } else { Scripts::Whole };
+    };
     match site_root {
         Some(root) => warn!("site_root has no {missing} ({}): pages work, but do not change by themselves", root.display()),
         None => warn!(
@@ -51,5 +54,5 @@ pub fn have_scripts(site_root: Option<&Path>) -> bool {
              wasm32-unknown-unknown` before the build puts them in, and `site_root` can name a folder that has them"
         ),
     }
-    false
+    Scripts::None
 }

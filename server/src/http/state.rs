@@ -2,11 +2,15 @@
 
 use std::{ops::Deref, sync::Arc};
 
+use app::shell::Scripts;
 use axum::extract::FromRef;
 use leptos::config::LeptosOptions;
 
 use super::page_files;
-use crate::service::{Services, account::Accounts};
+use crate::{
+    config::CargoLeptos,
+    service::{Services, account::Accounts},
+};
 
 /// Services and options. Every layer of the router copies it for every request, so it is one counted reference.
 #[derive(Clone)]
@@ -18,8 +22,10 @@ pub struct Shared {
     pub services: Arc<Services>,
     /// What Leptos asks for; all of it is the same everywhere.
     pub leptos: LeptosOptions,
-    /// Whether pages have scripts.
-    pub scripts: bool,
+    /// The scripts that pages can have.
+    pub scripts: Scripts,
+    /// The port of `cargo leptos watch`, if that started the server.
+    pub reload_port: Option<u16>,
 }
 
 impl Deref for AppState {
@@ -52,7 +58,8 @@ impl AppState {
     /// State for one panel.
     pub fn new(services: Arc<Services>) -> Self {
         let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
-        let scripts = page_files::have_scripts(services.config.site_root.as_deref());
-        Self(Arc::new(Shared { services, leptos, scripts }))
+        let scripts = page_files::find_scripts(services.config.site_root.as_deref());
+        let reload_port = CargoLeptos::from_environment().and_then(|leptos| leptos.reload_port);
+        Self(Arc::new(Shared { services, leptos, scripts, reload_port }))
     }
 }

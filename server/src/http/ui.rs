@@ -10,7 +10,7 @@ use app::{
     backend::BackendHandle,
     error::AppError,
     model::{access::Fresh, package::Reviewed, page::ImportFound},
-    shell::shell,
+    shell::{Scripts, shell},
 };
 use axum::{
     Router,
@@ -76,7 +76,7 @@ pub async fn render(State(state): State<AppState>, request: Request) -> Response
         provide_context(backend.clone());
         provide_context(language);
     };
-    let render = leptos_axum::render_app_to_stream_in_order_with_context(surroundings, move || shell(state.scripts));
+    let render = leptos_axum::render_app_to_stream_in_order_with_context(surroundings, move || shell(state.scripts, state.reload_port));
     drawing::drawn(render(request)).await
 }
 
@@ -87,7 +87,7 @@ pub async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) 
         provide_context(read.clone());
         provide_context(language);
     };
-    drawing::drawn(leptos_axum::render_app_to_stream_in_order_with_context(surroundings, || shell(false))(request)).await
+    drawing::drawn(leptos_axum::render_app_to_stream_in_order_with_context(surroundings, || shell(Scripts::None, None))(request)).await
 }
 
 async fn server_function(State(state): State<AppState>, request: Request<Body>) -> Response {

@@ -18,7 +18,12 @@ pub(super) struct Folder {
 impl Folder {
     /// `~/.local/share/menagerie`, or what the system has for it. One panel at a time has it.
     pub(super) fn open() -> Result<Self, String> {
-        let path = dirs::data_local_dir().ok_or("there is no home folder to keep anything in")?.join("menagerie");
+        Self::at(&dirs::data_local_dir().ok_or("there is no home folder to keep anything in")?.join("menagerie"))
+    }
+
+    /// Opens a folder, and creates it if needed.
+    pub(super) fn at(path: &Path) -> Result<Self, String> {
+        let path = std::path::absolute(path).map_err(|error| format!("could not find the folder {}: {error}", path.display()))?;
         let failed = |error| format!("could not use the folder {}: {error}", path.display());
         fs::create_dir_all(&path).map_err(failed)?;
         let held = File::create(path.join("lock")).map_err(failed)?;

@@ -1,7 +1,8 @@
 //! A Postgres of the panel's own, from the programs on the machine: no port, one socket, and nobody else in it.
 
 use std::{
-    fs,
+    fs, io,
+    os::unix::fs::chown,
     path::{Path, PathBuf},
     process::Stdio,
 };
@@ -24,6 +25,9 @@ const HIDDEN: [(&str, &str); 5] = [
 const ADVICE: &str = "no Postgres is installed here, and the panel keeps accounts and history in one. `apt install postgresql`, `dnf install postgresql-server` or \
                       `brew install postgresql` brings it; nothing else has to be set up";
 
+/// The user that Postgres runs as in place of root, which it refuses. Development containers often have no other.
+const NOBODY: u32 = 65_534;
+
 /// One that runs.
 pub(super) struct Postgres {
     programs: PathBuf,
@@ -38,12 +42,15 @@ impl Postgres {
         let programs = programs().ok_or(ADVICE)?;
         let socket = tempfile::Builder::new().prefix("menagerie").tempdir().map_err(|error| format!("could not make a folder: {error}"))?;
         let this = Self { programs, data: folder.path().join("postgres"), socket };
+        if is_root() {
+            this.hand_over_folders().map_err(|error| format!("could not prepare {}: {error}", this.data.display()))?;
+        }
         if !this.data.join("PG_VERSION").exists() {
             this.run("initdb", &["--username=menagerie", "--auth=trust", "--encoding=UTF8", "--locale=C"]).await?;
         }
         // One that a panel left behind when it was killed is taken over: its socket is elsewhere.
         let _ = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await;
-        let log = folder.path().join("postgres.log");
+        let log = if is_root() { &this.data } else { folder.path() }.join("postgres.log");
         let options = format!("-c listen_addresses='' -c unix_socket_directories='{}' -c max_connections=40", this.socket.path().display());
         this.run("pg_ctl", &["start", "--wait", "--log", &log.display().to_string(), "--options", &options])
             .await
@@ -61,14 +68,27 @@ impl Postgres {
         }
     }
 
+    fn hand_over_folders(&self) -> io::Result<()> {
+        fs::create_dir_all(&self.data)?;
+        chown(&self.data, Some(NOBODY), Some(NOBODY))?;
+        chown(self.socket.path(), Some(NOBODY), Some(NOBODY))
+    }
+
     async fn run(&self, program: &str, arguments: &[&str]) -> Result<(), String> {
         let mut command = Command::new(self.programs.join(program));
+        if is_root() {
+            command.uid(NOBODY).gid(NOBODY).current_dir("/");
+        }
         // In a group of its own: Ctrl-C is for the panel, which ends first.
         command.args(arguments).arg("-D").arg(&self.data).process_group(0).stdin(Stdio::null()).stdout(Stdio::null());
         let ended = command.output().await.map_err(|error| format!("could not run {program}: {error}"))?;
         let said = String::from_utf8_lossy(&ended.stderr);
         if ended.status.success() { Ok(()) } else { Err(format!("{program} failed: {}", said.trim())) }
     }
+}
+
+fn is_root() -> bool {
+    rustix::process::geteuid().is_root()
 }
 
 /// The folder with the newest of them.
