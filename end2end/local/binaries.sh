@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# binaries.sh PART...: kubernetes, etcd and coredns make a node; helm, dex (OpenID Connect), minio (S3), monitoring and nginx are for tests. Those that no
+# binaries.sh PART...: kubernetes, etcd and coredns make a node; dex (OpenID Connect), alertmanager and nginx are for tests. Those that no
 # package has are built from their Go modules into the cache, unless they can be had ready: with DOWNLOAD=yes from where the projects publish them, else Kubernetes from
 # conda-forge where micromamba is installed. Each program is built under a temporary name and renamed when complete, so an interrupted run goes on where it stopped.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-[ "$*" = nginx ] || need go "Install Go 1.26 or newer: https://go.dev/dl"
+[[ $* =~ ^(nginx|alertmanager)$ ]] || need go "Install Go 1.26 or newer: https://go.dev/dl"
 mkdir -p "$NODE_BIN"
 # The compiler's memory is cheap and its time is not; debug information would be stripped again. Both together take an eighth off.
 export CGO_ENABLED=0 GOFLAGS='-buildvcs=false -gcflags=all=-dwarf=false' GOGC=400
@@ -44,8 +44,6 @@ coredns() {
   compile coredns .
 }
 
-helm() { one_from_conda helm kubernetes-helm "$HELM_VERSION"; }
-
 # Its module asks for a newer compiler than it needs, so a copy that does not is built. It is the provider by which the company's sign-in is tried.
 dex() {
   built "dex-$DEX_VERSION" && return
@@ -58,19 +56,13 @@ dex() {
   GOFLAGS="$GOFLAGS -mod=mod" compile "dex-$DEX_VERSION" ./cmd/dex
 }
 
-# The store that backups are tried on. It is never compiled: that would take as long as Kubernetes.
-minio() { one_from_conda minio minio-server "$MINIO_VERSION"; }
-
-# What alerts are tried with: Mailpit, and Debian's Prometheus and Alertmanager.
-monitoring() {
-  [ -d "$MONITORING" ] && return
-  need micromamba "The tests take Mailpit from conda-forge: https://mamba.readthedocs.io"
-  rm -rf "$MONITORING.part"
+# Debian's, with the templates that it reads at its start.
+alertmanager() {
+  [ -d "$ALERTMANAGER" ] && return
+  rm -rf "$ALERTMANAGER.part"
   mkdir -p "$TOOLS"
-  from_debian "$MONITORING.part" prometheus prometheus-alertmanager
-  from_conda "mailpit=$MAILPIT_VERSION"
-  install mailpit "$MONITORING.part/usr/bin/"
-  mv "$MONITORING.part" "$MONITORING"
+  from_debian "$ALERTMANAGER.part" prometheus-alertmanager
+  mv "$ALERTMANAGER.part" "$ALERTMANAGER"
 }
 
 # The proxy that a sub-path is tried behind.
@@ -92,15 +84,6 @@ from_debian() {
 from_conda() {
   micromamba create --quiet --yes --prefix "$PWD/conda" --override-channels --channel conda-forge --no-deps "$@"
   cd conda/bin
-}
-
-# one_from_conda PROGRAM PACKAGE VERSION: kept with the version in its name.
-one_from_conda() {
-  built "$1-$3" && return
-  need micromamba "The tests take $1 from conda-forge: https://mamba.readthedocs.io"
-  from_conda "$2=$3"
-  mv "$1" "$1-$3"
-  keep "$1-$3"
 }
 
 # Where they publish; a mirror with the same folders can stand in.
@@ -166,7 +149,7 @@ compile() {
 }
 
 # Another version of one program is no reason to compile the others again.
-for same in "$MENAGERIE_CACHE"/node-*{"-e$ETCD_VERSION"-*/etcd,"-d$COREDNS_VERSION/coredns","/helm-$HELM_VERSION","/dex-$DEX_VERSION"}; do
+for same in "$MENAGERIE_CACHE"/node-*{"-e$ETCD_VERSION"-*/etcd,"-d$COREDNS_VERSION/coredns","/dex-$DEX_VERSION"}; do
   if [ -x "$same" ] && ! built "${same##*/}"; then ln "$same" "$NODE_BIN/"; fi
 done
 

@@ -6,7 +6,8 @@ verb=${1:?up or down} name=${2:?a NAME}
 
 up() {
   . "$LOCAL/step.sh"
-  ready_for_node helm dex minio monitoring
+  ready_for_node
+  step "Programs for tests" "$REPO/end2end/services/programs.sh" kubectl helm
   joined node
   step "Node $name" "$LOCAL/node.sh" up "$name" "$1"
   step "pravega operator on $name" "$LOCAL/operators/pravega.sh" up "$name"

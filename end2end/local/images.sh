@@ -13,17 +13,7 @@ trap 'rm -rf "$work"' EXIT
 . "$LOCAL/images/oci.sh"
 . "$LOCAL/images/base.sh"
 . "$LOCAL/images/classes.sh"
-
-# jars VERSION FOLDER: the server's jars without the native parts of other machines.
-jars() {
-  local profile=from-3.9
-  case $1 in
-    3.[5-7].*) profile=before-3.8 ;;
-    3.8.*) profile='!from-3.9' ;;
-  esac
-  mvn -q -B -f "$LOCAL/images/pom.xml" -P "$profile" -Dzookeeper.version="$1" dependency:copy-dependencies -DoutputDirectory="$2" -DincludeScope=runtime
-  rm -f "$2"/*{windows,osx,aarch_64}*
-}
+. "$LOCAL/images/jars.sh"
 
 home() { echo "/apache-zookeeper-$1-bin"; }
 

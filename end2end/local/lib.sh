@@ -10,7 +10,7 @@ NODE_BIN=$MENAGERIE_CACHE/node-k$KUBERNETES_VERSION-e$ETCD_VERSION-d$COREDNS_VER
 OPERATORS=$MENAGERIE_CACHE/operators-p$PRAVEGA_OPERATOR_VERSION
 IMAGES=$MENAGERIE_CACHE/images-$({ echo "$ZOOKEEPER_VERSIONS $PACKAGE_TAGS"; find "$LOCAL/images.sh" "$LOCAL/images" -type f | sort | xargs cat; } | sha256sum | cut -c1-12).tar
 TOOLS=$MENAGERIE_CACHE/tools
-MONITORING=$TOOLS/monitoring-m$MAILPIT_VERSION
+ALERTMANAGER=$TOOLS/alertmanager
 PYTHON_TOOLS=$TOOLS/python-$(sha256sum <"$REPO/end2end/clients/requirements.txt" | cut -c1-12)
 WASM_RUSTC=$MENAGERIE_CACHE/wasm-rustc # a file that names the compiler for the page
 
@@ -20,6 +20,7 @@ SITE=$CARGO_TARGET_DIR/site
 
 # What runs keeps its state in the checkout: one folder a name.
 STATE=$REPO/.local
+BIN=$STATE/bin # links made by end2end/services/programs.sh
 
 # need PROGRAM HOW: stops with a sentence on how to get the program when it is missing.
 need() {

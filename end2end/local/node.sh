@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# node.sh up NAME INDEX | down NAME | in NAME COMMAND... | kubectl NAME ARGUMENTS... | helm NAME ARGUMENTS... | kubeconfig NAME [panel] | older-apiserver NAME
-#   | dex, minio, prometheus, promtool, alertmanager or mailpit NAME ARGUMENTS...
+# node.sh up NAME INDEX | down NAME | in NAME COMMAND... | kubectl NAME ARGUMENTS... | kubeconfig NAME [panel]
 # A real Kubernetes node without Docker: mount, network, host name and PID namespaces with the API server, controllers, kubelet and pods inside.
 # Killing its PID 1 ends all of it. INDEX (1 to 99) gives it addresses on this machine: node and API server 10.89.INDEX.1, pods 10.(100+INDEX).0.0/16,
 # services 10.(200+INDEX%50).0.0/16; the host reaches all three, and nothing inside can leave the machine.
@@ -70,17 +69,6 @@ case $verb in
   in) into "$@" ;;
   # Whoever ends the script means the program.
   kubectl) exec "$NODE_BIN/kubectl" --kubeconfig "$dir/kubeconfig" "$@" ;;
-  helm) exec "$NODE_BIN/helm-$HELM_VERSION" --kubeconfig "$dir/kubeconfig" "$@" ;;
-  dex) exec "$NODE_BIN/dex-$DEX_VERSION" "$@" ;;
-  minio) exec "$NODE_BIN/minio-$MINIO_VERSION" "$@" ;;
-  prometheus | promtool | mailpit) exec "$MONITORING/usr/bin/$verb" "$@" ;;
-  # It finds its templates only where Debian would have installed them.
-  alertmanager) exec unshare --mount sh -ec 'mount --bind "$0/usr/share" /usr/share; exec "$0/usr/bin/prometheus-alertmanager" "$@"' "$MONITORING" "$@" ;;
   kubeconfig) echo "$dir/${1:+$1.}kubeconfig" ;;
-  older-apiserver)
-    addresses "$(cat "$dir/index")"
-    . "$LOCAL/node/control-plane.sh"
-    older_apiserver
-    ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -4,7 +4,7 @@ set -euo pipefail
 packages=(postgresql curl openssl ca-certificates git gcc libc6-dev pkg-config make brotli)
 case ${1:-} in
   node) packages+=(containerd crun containernetworking-plugins iptables conntrack socat iproute2 kmod procps tini inotify-tools util-linux busybox-static bash) ;;
-  tests) packages+=(chromium-headless-shell fonts-wqy-zenhei pgbouncer python3-venv python3-kazoo gdb) ;;
+  tests) packages+=(chromium-headless-shell fonts-wqy-zenhei python3-venv) ;;
 esac
 missing=()
 for package in "${packages[@]}"; do

@@ -11,8 +11,9 @@ record=$STATE/postgres/$name
 # Postgres refuses to run as root, and its user may have no way into the checkout: the data lies in a folder of its own under /var/tmp,
 # whose short path also fits a socket's name. The checkout keeps only where that is.
 folder() { cat "$record" 2>/dev/null; }
-program() { local bin; bin=$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -1); echo "$bin/$1"; }
-as_owner() { if [ "$(id -u)" = 0 ]; then setpriv --reuid postgres --regid postgres --init-groups -- "$@"; else "$@"; fi; }
+program() { readlink "$BIN/$1"; }
+psql() { "$(program psql)" "$@"; }
+as_owner() { if [ "$(id -u)" = 0 ]; then setpriv --reuid nobody --regid "$(id -g nobody)" --clear-groups -- "$@"; else "$@"; fi; }
 url() { echo "postgres:///${1:-postgres}?host=$(folder)&user=menagerie"; }
 
 # Each has an address of its own in 127/8, where it speaks TLS only, and only with whom its own authority has signed.
@@ -46,15 +47,17 @@ tls() {
   signed server "$address"
   signed menagerie "$address"
   printf '%s\n' 'local all all trust' 'hostssl all all 127.0.0.0/8 cert' >../data/pg_hba.conf
-  if [ "$(id -u)" = 0 ]; then chown postgres:postgres server.key; fi
+  if [ "$(id -u)" = 0 ]; then chown nobody server.key; fi
 }
 
 up() {
+  "$REPO/end2end/services/programs.sh" postgres openssl
+  PATH=$PATH:$BIN
   if [ ! -f "$(folder)/data/PG_VERSION" ]; then
     down
     mkdir -p "$STATE/postgres"
     mktemp -d /var/tmp/menagerie-pg.XXXX >"$record"
-    if [ "$(id -u)" = 0 ]; then chown postgres:postgres "$(folder)"; fi
+    if [ "$(id -u)" = 0 ]; then chown nobody "$(folder)"; fi
     (cd / && as_owner "$(program initdb)" -D "$(folder)/data" -U postgres --auth=trust --encoding=UTF8 --locale=C.UTF-8 --no-sync >/dev/null)
   fi
   [ -d "$(folder)/tls" ] || (tls)

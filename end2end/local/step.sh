@@ -99,21 +99,16 @@ end_asides() {
   eval "${3:-}"
 }
 
-# ready_for_node [PROGRAM...]: begins everything that a local node is made of, and what tests need beside it; a compiler of Go and one of Rust leave each
-# other the cores that they cannot fill.
+# ready_for_node: begins everything that a local node is made of; a compiler of Go and one of Rust leave each other the cores that they cannot fill.
 ready_for_node() {
   toolchains
   toolchains_of_node
   step "Debian packages" "$LOCAL/packages.sh" node
-  (($# == 0)) || step "Debian packages for tests" "$LOCAL/packages.sh" tests
-  meanwhile node node_parts "$@"
+  meanwhile node node_parts
 }
 node_parts() {
   step "Kubernetes $KUBERNETES_VERSION, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
   step "Images of ZooKeeper ${ZOOKEEPER_VERSIONS// /, }" "$LOCAL/images.sh"
-  (($#)) || return 0
-  step "pravega operator $PRAVEGA_OPERATOR_VERSION from source" "$LOCAL/operators.sh"
-  step "For tests: $*" "$LOCAL/binaries.sh" "$@"
 }
 
 # ready_for_panel: the packages alone, where the clusters are somebody else's.

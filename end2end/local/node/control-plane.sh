@@ -2,7 +2,8 @@
 # control-plane.sh, sourced by node.sh: etcd, API server, controllers and scheduler. Each client has a static token; only a local node may do that.
 # The panel alone is who it is everywhere: a service account with the roles of deploy/kubernetes/ and no others.
 
-control_plane() {
+# apiserver_files: the signing key, the tokens and the audit policy.
+apiserver_files() {
   openssl genrsa -out "$dir/pki/sa.key" 2048 2>/dev/null
   cat >"$dir/pki/tokens.csv" <<T
 admin-token,admin,admin,"system:masters"
@@ -25,6 +26,10 @@ rules:
 - {level: Request, resources: [{group: "", resources: [pods/eviction]}]}
 - {level: Metadata}
 T
+}
+
+control_plane() {
+  apiserver_files
   daemon etcd /run/bin/etcd --data-dir /var/lib/etcd --unsafe-no-fsync --log-level warn \
     --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 --listen-peer-urls http://127.0.0.1:2380
   apiserver
@@ -64,13 +69,6 @@ apiserver() {
   # shellcheck disable=SC2046
   daemon apiserver /run/bin/kube-apiserver $(apiserver_flags)
   until_ok 60 test -s "$dir/pki/api/apiserver.crt"
-}
-
-# older_apiserver: a second one on port 6444, in the foreground, which cannot stream the first list of a watch, like those of 1.33 and before.
-older_apiserver() {
-  # shellcheck disable=SC2046
-  exec nsenter -t "$(cat "$dir/pid")" -m -n -u -- /run/bin/kube-apiserver $(apiserver_flags) \
-    --secure-port=6444 --endpoint-reconciler-type=none --feature-gates=WatchList=false --audit-log-path=/run/node/log/audit-older.jsonl
 }
 
 apiserver_flags() {

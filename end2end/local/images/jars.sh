@@ -1,0 +1,13 @@
+# shellcheck shell=bash
+# jars.sh, sourced after lib.sh.
+
+# jars VERSION FOLDER: the server's jars without the native parts of other machines.
+jars() {
+  local profile=from-3.9
+  case $1 in
+    3.[5-7].*) profile=before-3.8 ;;
+    3.8.*) profile='!from-3.9' ;;
+  esac
+  mvn -q -B -f "$LOCAL/images/pom.xml" -P "$profile" -Dzookeeper.version="$1" dependency:copy-dependencies -DoutputDirectory="$2" -DincludeScope=runtime
+  rm -f "$2"/*{windows,osx,aarch_64}*
+}

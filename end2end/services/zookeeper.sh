@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# zookeeper.sh install | is-installed | run VERSION CONFIG [JVM_FLAG...]: ZooKeeper servers as plain processes, from Apache's jars.
+set -euo pipefail
+# shellcheck source=end2end/local/lib.sh
+. "$(dirname "$0")/../local/lib.sh"
+# shellcheck source=end2end/local/images/jars.sh
+. "$LOCAL/images/jars.sh"
+PATH=$BIN:$PATH
+
+home_of() { echo "$MENAGERIE_CACHE/zookeeper/$1"; }
+
+# server VERSION CONFIG [JVM_FLAG...]: replaces this shell with the server. The flags favour a quick start over throughput.
+server() {
+  local home class_path
+  home=$(home_of "$1")
+  class_path=$(printf '%s:' "$home"/lib/*.jar)
+  exec java -Xmx160m -Xss512k -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:-UsePerfData \
+    -Dlogback.configurationFile="$LOCAL/images/logback.xml" "${@:3}" -cp "${class_path%:}" org.apache.zookeeper.server.quorum.QuorumPeerMain "$2"
+}
+
+# archive_classes VERSION: runs a server once and keeps the classes that it loaded, which halves the processor time of every later start.
+archive_classes() {
+  local work address=127.$((RANDOM % 250 + 1)).$((RANDOM % 250)).254
+  work=$(mktemp -d)
+  echo 1 >"$work/myid"
+  printf '%s\n' tickTime=2000 initLimit=5 syncLimit=2 "dataDir=$work" standaloneEnabled=false "admin.serverAddress=$address" \
+    "server.1=$address:2888:3888;$address:2181" >"$work/zoo.cfg"
+  server "$1" "$work/zoo.cfg" -XX:+IgnoreUnrecognizedVMOptions -XX:ArchiveClassesAtExit="$(home_of "$1")/classes.jsa" >"$work/log" 2>&1 &
+  local pid=$! status=0
+  until_ok 120 is_leader "$address" || { cat "$work/log" >&2; status=1; }
+  kill "$pid" || true
+  wait "$pid" || true
+  rm -r "$work"
+  return "$status"
+}
+is_leader() { (exec 3<>"/dev/tcp/$1/2181" && echo srvr >&3 && grep -q leader <&3); }
+
+install() {
+  local version home
+  for version in $ZOOKEEPER_VERSIONS; do
+    home=$(home_of "$version")
+    if [ -f "$home/complete" ]; then continue; fi
+    echo "Installing ZooKeeper $version with Maven" >&2
+    jars "$version" "$home/lib" >&2
+    archive_classes "$version"
+    touch "$home/complete"
+  done
+}
+
+case ${1:-} in
+  install) install ;;
+  is-installed) for version in $ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/complete" ]; done ;;
+  # An archive that another Java wrote is ignored.
+  run) server "$2" "$3" -XX:SharedArchiveFile="$(home_of "$2")/classes.jsa" "${@:4}" ;;
+  *) sed -n 2p "$0" >&2; exit 2 ;;
+esac
