@@ -82,36 +82,6 @@ async fn the_chart_installs_a_panel_that_is_rolled_under_a_running_operation_wit
     without_helm(&ensemble).await;
 }
 
-#[tokio::test]
-async fn an_api_server_accepts_all_that_the_chart_can_make_and_openshift_is_told_no_users() {
-    let folder = tempfile::tempdir().unwrap();
-    let values = folder.path().join("values.json");
-    let everything = json!({
-        "postgres": {"enabled": true, "storageClass": "standard"},
-        "access": {"portForward": true, "operators": true, "packages": true, "packagesNamespace": "default"},
-        "ingress": {"enabled": true, "className": "nginx", "host": "tools.example", "path": "/menagerie/", "tlsSecret": "tools-tls"},
-        "metrics": {"enabled": true, "dashboard": true},
-        "networkPolicy": {
-            "enabled": true, "from": [{"namespaceSelector": {}}], "metricsFrom": [{"podSelector": {"matchLabels": {"app": "prometheus"}}}],
-        },
-        "settings": {"session": {"idle_minutes": 30}, "oidc.issuer": "https://login.example"},
-        "volumes": [{"name": "clusters", "secret": {"secretName": "clusters"}}],
-        "volumeMounts": [{"name": "clusters", "mountPath": "/clusters"}],
-        "tolerations": [{"key": "ops", "operator": "Exists"}], "nodeSelector": {"kubernetes.io/os": "linux"},
-        "podAnnotations": {"note": "yes"}, "podLabels": {"team": "ops"}, "serviceAccount": {"annotations": {"role": "arn:aws:iam::1:role/x"}},
-    });
-    std::fs::write(&values, everything.to_string()).unwrap();
-    let (objects, accepted) = tried(&values, &[]);
-    for kind in
-        ["deployment.apps", "ingress.networking", "networkpolicy", "poddisruptionbudget", "statefulset", "service/panel-menagerie-metrics"]
-    {
-        assert!(accepted.contains(kind), "no {kind} in:\n{accepted}");
-    }
-    assert_eq!(objects.matches("runAsUser").count(), 2);
-    let (objects, _) = tried(&values, &["--api-versions", "security.openshift.io/v1"]);
-    assert!(!objects.contains("runAsUser") && !objects.contains("fsGroup"), "OpenShift refuses pods that name users of their own");
-}
-
 /// `kubectl apply -k` in a namespace of one's own, beside the other panel and on the same database.
 async fn without_helm(ensemble: &TestEnsemble) {
     let namespace = ensemble.namespace.as_str();

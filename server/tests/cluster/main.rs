@@ -5,15 +5,18 @@
 #[path = "../support/mod.rs"]
 mod support;
 
+mod api_audit;
 mod cluster_bundle;
 mod cluster_discovery;
 mod command_platform;
 mod create_data;
 mod create_first;
+mod credentials;
 mod driver_opensaola;
 mod driver_pravega;
 mod driver_pravega_votes;
 mod driver_stackable;
+mod forbidden;
 mod installed;
 mod kept_volumes;
 mod logs;
@@ -35,7 +38,9 @@ mod operation_upgrade;
 mod operation_votes;
 mod operators;
 mod packages;
+mod port_forward;
 mod rest_curl;
+mod rest_retries;
 mod traps;
 mod wild;
 mod zk_reconfig;
@@ -53,3 +58,7 @@ mod lone {
     mod operation_idle;
     mod operation_lost_node;
 }
+
+use support::environment::Tier;
+
+const TIER: Tier = Tier::Node;

@@ -176,70 +176,82 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
     elsewhere.end().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "no other test may have a ZookeeperCluster of its own meanwhile: `make test-all` runs it alone"]
-async fn an_operator_is_upgraded_and_keeps_its_own_fields_unless_others_live_on_the_definition() {
-    let _turn = platform().await;
-    let (panel, _database) = signed_in().await;
-    let services = &panel.panel.services;
-    let (before, place) = (enabled(services).await, Place::new().await);
-    until("its namespace is known", 20, async || place.is_known(&panel).await).await;
-    let (rest, name) = (program(&panel, "admin", "test").await, place.name("up"));
-    let wanted =
-        json!({"namespace": place.namespace, "name": name, "repository": "saola.local", "watch": place.namespace, "reason": "CHG-63"});
-    assert_eq!(rest.post("/clusters/test/operators", &wanted).await.0, 201);
-    let archive = tar_gz(&example("1.3.1-7.1.0"));
-    let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("it is clean");
-    assert_eq!(settled, Settled::Done);
+/// Tests that must not run beside any other.
+mod exclusive {
+    use super::*;
 
-    let upgrade = format!("/clusters/test/operators/{}/{name}/upgrade", place.namespace);
-    place.declare_stranger().await;
-    let refused = async || rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await.1["blockedBy"].as_str().map(str::to_owned);
-    until("the stranger is known", 20, async || refused().await.is_some_and(|why| why.contains(&format!("{}/zk depend", place.namespace))))
+    #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "no other test may have a ZookeeperCluster of its own meanwhile: `make test-all` runs it alone"]
+    async fn an_operator_is_upgraded_and_keeps_its_own_fields_unless_others_live_on_the_definition() {
+        let _turn = platform().await;
+        let (panel, _database) = signed_in().await;
+        let services = &panel.panel.services;
+        let (before, place) = (enabled(services).await, Place::new().await);
+        until("its namespace is known", 20, async || place.is_known(&panel).await).await;
+        let (rest, name) = (program(&panel, "admin", "test").await, place.name("up"));
+        let wanted =
+            json!({"namespace": place.namespace, "name": name, "repository": "saola.local", "watch": place.namespace, "reason": "CHG-63"});
+        assert_eq!(rest.post("/clusters/test/operators", &wanted).await.0, 201);
+        let archive = tar_gz(&example("1.3.1-7.1.0"));
+        let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("it is clean");
+        assert_eq!(settled, Settled::Done);
+
+        let upgrade = format!("/clusters/test/operators/{}/{name}/upgrade", place.namespace);
+        place.declare_stranger().await;
+        let refused = async || rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await.1["blockedBy"].as_str().map(str::to_owned);
+        until("the stranger is known", 20, async || {
+            refused().await.is_some_and(|why| why.contains(&format!("{}/zk depend", place.namespace)))
+        })
         .await;
-    assert_eq!(rest.post(&upgrade, &json!({"reason": "CHG-63"})).await.0, 409);
-    place.take_stranger_away().await;
-    until("the stranger is gone", 60, async || refused().await.is_none()).await;
+        assert_eq!(rest.post(&upgrade, &json!({"reason": "CHG-63"})).await.0, 409);
+        place.take_stranger_away().await;
+        until("the stranger is gone", 60, async || refused().await.is_none()).await;
 
-    let (_, plan) = rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await;
-    assert_eq!((plan["own"][0]["value"].as_str(), plan["writes"].as_array().unwrap().len()), (Some(place.namespace.as_str()), 2), "{plan}");
-    let asked = Instant::now();
-    let (status, done) = rest.post(&upgrade, &json!({"reason": "CHG-63", "plan": plan["plan"]})).await;
-    assert_eq!((status, done["state"].as_str()), (200, Some("done")), "{done}");
-    println!("upgraded, with its own fields, after {:?}", asked.elapsed());
-    let known = row(services, &place, &name).unwrap();
-    assert_eq!(
-        (known.package.as_str(), known.watches.as_slice(), known.is_unfinished),
-        (&*check.name, &[place.namespace.clone()][..], false)
-    );
-    assert_eq!(place.watched_by(&name).await.as_deref(), Some(place.namespace.as_str()), "the pods are told so");
+        let (_, plan) = rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await;
+        assert_eq!(
+            (plan["own"][0]["value"].as_str(), plan["writes"].as_array().unwrap().len()),
+            (Some(place.namespace.as_str()), 2),
+            "{plan}"
+        );
+        let asked = Instant::now();
+        let (status, done) = rest.post(&upgrade, &json!({"reason": "CHG-63", "plan": plan["plan"]})).await;
+        assert_eq!((status, done["state"].as_str()), (200, Some("done")), "{done}");
+        println!("upgraded, with its own fields, after {:?}", asked.elapsed());
+        let known = row(services, &place, &name).unwrap();
+        assert_eq!(
+            (known.package.as_str(), known.watches.as_slice(), known.is_unfinished),
+            (&*check.name, &[place.namespace.clone()][..], false)
+        );
+        assert_eq!(place.watched_by(&name).await.as_deref(), Some(place.namespace.as_str()), "the pods are told so");
 
-    // As if the panel had ended between the two writes.
-    let own = json!({"spec": {"template": {"spec": {"containers": [{"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": place.namespace}]}]}}}});
-    let cut = json!({"metadata": {"annotations": {"menagerie.dev/kept-deployment": own.to_string()}}, "spec": {"deployment": null}});
-    let api = objects("MiddlewareOperator", &place.namespace).await;
-    api.patch(&name, &PatchParams::default(), &Patch::Merge(cut)).await.unwrap();
-    until("it is unfinished", 20, async || row(services, &place, &name).is_some_and(|row| row.is_unfinished && row.watches.is_empty()))
-        .await;
-    let deeds = row(services, &place, &name).unwrap().deeds;
-    assert_eq!(deeds, [OperatorDeed::Restore, OperatorDeed::Remove]);
-    let query = OperatorQuery { cluster: "test".into(), namespace: place.namespace.clone(), name: name.clone(), deed: "restore".into() };
-    let page =
-        panel.get(&format!("/packages/test/operators/{}/{}/{}", query.namespace, query.name, query.deed)).await.text().await.unwrap();
-    assert!(page.contains("spec.deployment as it is now") && page.contains("WATCH_NAMESPACE"), "{page}");
-    assert_eq!(change(&panel, &place, &name, OperatorDeed::Restore).await, Settled::Done);
-    assert_eq!(row(services, &place, &name).unwrap().watches, std::slice::from_ref(&place.namespace));
+        // As if the panel had ended between the two writes.
+        let own = json!({"spec": {"template": {"spec": {"containers": [{"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": place.namespace}]}]}}}});
+        let cut = json!({"metadata": {"annotations": {"menagerie.dev/kept-deployment": own.to_string()}}, "spec": {"deployment": null}});
+        let api = objects("MiddlewareOperator", &place.namespace).await;
+        api.patch(&name, &PatchParams::default(), &Patch::Merge(cut)).await.unwrap();
+        until("it is unfinished", 20, async || row(services, &place, &name).is_some_and(|row| row.is_unfinished && row.watches.is_empty()))
+            .await;
+        let deeds = row(services, &place, &name).unwrap().deeds;
+        assert_eq!(deeds, [OperatorDeed::Restore, OperatorDeed::Remove]);
+        let query =
+            OperatorQuery { cluster: "test".into(), namespace: place.namespace.clone(), name: name.clone(), deed: "restore".into() };
+        let page =
+            panel.get(&format!("/packages/test/operators/{}/{}/{}", query.namespace, query.name, query.deed)).await.text().await.unwrap();
+        assert!(page.contains("spec.deployment as it is now") && page.contains("WATCH_NAMESPACE"), "{page}");
+        assert_eq!(change(&panel, &place, &name, OperatorDeed::Restore).await, Settled::Done);
+        assert_eq!(row(services, &place, &name).unwrap().watches, std::slice::from_ref(&place.namespace));
 
-    assert_eq!(change(&panel, &place, &name, OperatorDeed::Remove).await, Settled::Done);
-    for (package, deed) in [(&before, PackageDeed::Enable), (&check.name, PackageDeed::Remove)] {
-        let confirmed = Confirmed { reason: "it was a test", seen: None, typed: Some(package) };
-        services.change_package(&admin(), Asked { cluster: "test", package, deed }, confirmed).await.unwrap();
+        assert_eq!(change(&panel, &place, &name, OperatorDeed::Remove).await, Settled::Done);
+        for (package, deed) in [(&before, PackageDeed::Enable), (&check.name, PackageDeed::Remove)] {
+            let confirmed = Confirmed { reason: "it was a test", seen: None, typed: Some(package) };
+            services.change_package(&admin(), Asked { cluster: "test", package, deed }, confirmed).await.unwrap();
+        }
+        relabel_definition(&before).await;
+        let told: Vec<_> = audited(services).await.into_iter().map(|(action, result, _)| format!("{action} {}", result.key())).collect();
+        assert_eq!(
+            told,
+            ["create_operator done", "upgrade_operator refused", "upgrade_operator done", "restore_operator done", "remove_operator done"]
+        );
+        place.end().await;
     }
-    relabel_definition(&before).await;
-    let told: Vec<_> = audited(services).await.into_iter().map(|(action, result, _)| format!("{action} {}", result.key())).collect();
-    assert_eq!(
-        told,
-        ["create_operator done", "upgrade_operator refused", "upgrade_operator done", "restore_operator done", "remove_operator done"]
-    );
-    place.end().await;
 }

@@ -244,19 +244,6 @@ async fn what_is_used_is_neither_disabled_nor_removed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_administers_a_part_of_a_cluster_changes_no_package() {
-    let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    panel.sign_in().await;
-    let partly = somebody(&panel, "mei", "admin", "test/orders").await;
-    let whole = somebody(&panel, "ada", "admin", "test").await;
-    assert_eq!(partly.get("/packages/test/publish").await.status(), 403);
-    assert_eq!(whole.get("/packages/test/publish").await.status(), 200);
-    assert!(!partly.read("/packages").await.contains("/packages/test/publish"));
-    assert!(whole.read("/packages").await.contains("/packages/test/publish"));
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn operators_and_actions_of_the_platform_are_shown_in_its_own_words_and_stay_when_it_collects_them() {
     let _turn = platform().await;
     let (panel, database) = signed_in().await;

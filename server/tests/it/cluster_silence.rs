@@ -1,33 +1,20 @@
 //! An API server that is cut off, hangs or forbids: the cluster says since when it is silent, keeps what it knew, and heals by itself.
 
-use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
+use std::{path::PathBuf, sync::Arc, time::Duration};
 
-use kube::config::Kubeconfig;
 use server::{cluster::Cluster, config::Route};
 use tempfile::NamedTempFile;
 use tokio::{task::JoinHandle, time::Instant};
 
+use crate::support::api_wire::wired_kubeconfig;
 use crate::support::{
     identity::{Identity, changed_kubeconfig},
-    kube::{Site, panel_kubeconfig, watched},
+    kube::{Site, watched},
     member_wire::{Mode, Wire},
 };
 
 /// An ensemble of no members: enough to be found.
 const OPTED_IN: &str = include_str!("../fixtures/opted_in.yaml");
-
-/// The way to the same cluster over a wire that can be cut.
-pub async fn wired_kubeconfig() -> (Wire, NamedTempFile) {
-    let server = Kubeconfig::read_from(panel_kubeconfig()).unwrap().clusters[0].cluster.clone().unwrap().server.unwrap();
-    let address: SocketAddr = server.trim_start_matches("https://").parse().unwrap();
-    let wire = Wire::before(address).await;
-    let file = changed_kubeconfig(|access| {
-        let cluster = access.clusters[0].cluster.as_mut().unwrap();
-        cluster.server = Some(format!("https://{}", wire.address));
-        cluster.tls_server_name = Some(address.ip().to_string());
-    });
-    (wire, file)
-}
 
 async fn over_a_wire() -> (Wire, Arc<Cluster>, JoinHandle<()>, NamedTempFile) {
     let (wire, file) = wired_kubeconfig().await;

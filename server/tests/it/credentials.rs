@@ -1,36 +1,16 @@
 //! Ensembles whose ACLs ask who a client is: read and changed with a credential, by those whom it is for and by nobody else.
 
-use serde_json::{Value, json};
-use zookeeper_client::{Acls, CreateMode};
+use serde_json::json;
 
+use crate::support::credentials::{add, guarded, read};
 use crate::support::{
     ensemble::{Shape, TestEnsemble},
-    made::create,
-    members::{Members, connector},
-    operations::{serves, succeeded},
+    members::Members,
+    operations::serves,
     panel::{TestPanel, config, known, signed_in, test_cluster},
-    people::{Program, program},
+    people::program,
     postgres::TestDatabase,
 };
-
-/// Creates a znode that only somebody with that name and password may touch.
-async fn guarded(address: &str, identity: &str) -> String {
-    let path = format!("/guarded-{:08x}", rand::random::<u32>());
-    let owner = connector().with_auth("digest", identity.as_bytes()).connect(address).await.unwrap();
-    owner.create(&path, b"a secret plan", &CreateMode::Persistent.with_acls(Acls::creator_all())).await.unwrap();
-    path
-}
-
-async fn read(program: &Program, ensemble: &str, path: &str) -> (u16, Value) {
-    let (status, answer) = program.get(&format!("{ensemble}/znode?path={path}")).await;
-    (status, if status == 200 { answer["data"]["text"].clone() } else { answer["kind"].clone() })
-}
-
-async fn add(admin: &Program, credential: Value) -> String {
-    let (status, made) = admin.post("/credentials", &credential).await;
-    assert_eq!(status, 201, "{made}");
-    made["id"].as_str().unwrap().to_owned()
-}
 
 #[tokio::test]
 async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
@@ -82,24 +62,6 @@ async fn a_credential_that_cannot_be_kept_names_its_field_and_nothing_typed_but_
         assert!(page.contains(&format!("value=\"{scope}\"")) && !back.contains("sesame") && !page.contains("sesame"), "{back}");
     }
     drop(database);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn the_super_user_of_an_ensemble_made_here_is_there_for_its_administrators() {
-    let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
-    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
-    panel.sign_in().await;
-    let (services, name) = (&panel.panel.services, ensemble.name());
-    succeeded(&create(services, &name, 1).await);
-    let path = guarded(&ensemble.client_address().await, "app:open sesame").await;
-    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
-    let [viewer, admin] = [program(&panel, "viewer", "*").await, program(&panel, "admin", "*").await];
-    assert_eq!(read(&admin, &address, &path).await.0, 403);
-    add(&admin, json!({"kind": "super", "scope": "*", "usedFor": "admin"})).await;
-    assert_eq!([read(&admin, &address, &path).await.0, read(&viewer, &address, &path).await.0], [200, 403]);
-    let page = panel.get(&format!("{address}/znodes?path={path}")).await.text().await.unwrap();
-    assert!(page.contains("via zk-0, as super"), "{page}");
 }
 
 const JAAS: &str = "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app=\"open sesame\"; };";

@@ -3,9 +3,9 @@
 use app::{
     error::AppError,
     model::{
-        EnsembleName, Permission,
+        Permission,
         action::ActionKind,
-        create::{CreateFault, CreateForm, Field, FieldFault},
+        create::CreateForm,
         driver::DriverKind,
         plan::{Guard, GuardFact, Intent, Plan},
     },
@@ -17,8 +17,8 @@ use crate::support::{
     ensemble::TestEnsemble,
     identity::{Identity, changed_kubeconfig},
     kube::{Site, panel_kubeconfig, watched},
-    made::{create, form},
-    operations::{admin, ask, ended, serves, succeeded, until},
+    made::form,
+    operations::{admin, serves, until},
     panel::{TestPanel, config, test_cluster},
     postgres::TestDatabase,
     process::{OlderApiServer, over_port_6444},
@@ -87,27 +87,6 @@ async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
     let refused: Vec<_> = Asked::all(&reader.user()).into_iter().filter(Asked::refused).collect();
     assert!(refused.is_empty(), "it asked for what it may not: {refused:#?}");
     reader.remove().await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_panel_of_one_namespace_needs_rights_there_alone() {
-    let database = TestDatabase::new().await;
-    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (name, namespace) = (ensemble.name(), &ensemble.namespace);
-    let tenant = Identity::new(&ensemble.client, namespace).await.may_here("menagerie-read").await;
-    let tenant = tenant.may_here("menagerie-act").await.may_here("menagerie-secrets").await;
-    let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..directly(&tenant) };
-    let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
-    let services = &panel.panel.services;
-    serves(services, &name).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
-    succeeded(&ended(services, &id, 120).await);
-    succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
-
-    let elsewhere = CreateForm { namespace: "default".into(), ..form(&name, 1) };
-    let fault = CreateFault { field: Field::Namespace, fault: FieldFault::OtherNamespace { only: namespace.clone() } };
-    assert_eq!(services.get_create(&admin(), elsewhere).await.unwrap().faults, [fault]);
-    tenant.remove().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,78 +1,18 @@
 //! What the panel knows of real ensembles, how soon, and what it reads in them. No Postgres is behind these panels: reads need none.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use app::{
     error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, Health, MemberState, Timestamp,
-        finding::Finding,
-        page::ZnodePage,
-        znode::{DataForm, ZnodeQuery},
-    },
+    model::{EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, finding::Finding, znode::DataForm},
 };
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::DeleteParams};
-use server::{Panel, config::Route};
-use tokio::time::{Instant, sleep};
-use tokio_util::{
-    sync::{CancellationToken, DropGuard},
-    task::TaskTracker,
-};
+use server::config::Route;
 use zookeeper_client::{Acls, Client, CreateMode};
 
-use crate::support::{
-    actor,
-    members::{Members, kube},
-    panel::{config, test_cluster},
-};
-
-struct Reader {
-    panel: Panel,
-    _stop: DropGuard,
-}
-
-impl Reader {
-    async fn start(route: Route) -> Self {
-        let mut cluster = test_cluster();
-        cluster.route = route;
-        let stop = CancellationToken::new();
-        let panel =
-            server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).await.unwrap();
-        Self { panel, _stop: stop.drop_guard() }
-    }
-
-    /// The status once it is as wanted, and how long that took.
-    async fn until(&self, name: &EnsembleName, what: &str, wanted: impl Fn(&EnsembleStatus) -> bool) -> (Arc<EnsembleStatus>, Duration) {
-        let asked = Instant::now();
-        let mut last = None;
-        while asked.elapsed() < Duration::from_secs(90) {
-            last = self.panel.services.present.board.find(name).map(|row| row.status);
-            if let Some(status) = last.as_ref().filter(|status| wanted(status)) {
-                return (status.clone(), asked.elapsed());
-            }
-            sleep(Duration::from_millis(10)).await;
-        }
-        panic!("gave up waiting until {what}: {last:#?}");
-    }
-
-    async fn znode(&self, name: &EnsembleName, change: impl FnOnce(&mut ZnodeQuery)) -> Result<ZnodePage, AppError> {
-        let mut query = ZnodeQuery::default();
-        change(&mut query);
-        // A member with much to do may leave a question without an answer; who reads asks again.
-        for _ in 0..60 {
-            match self.panel.services.get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
-                Err(AppError::EnsembleSilent { .. }) => sleep(Duration::from_millis(500)).await,
-                read => return read,
-            }
-        }
-        Err(AppError::EnsembleSilent { name: name.clone() })
-    }
-}
-
-fn name_of(members: &Members) -> EnsembleName {
-    EnsembleName::new("test", members.namespace.as_str(), "zk")
-}
+use crate::support::members::{Members, kube};
+use crate::support::reader::{Reader, name_of};
 
 async fn kill(members: &Members, pod: &str) {
     let pods: Api<Pod> = Api::namespaced(kube().await, &members.namespace);
@@ -109,17 +49,6 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
     assert!(leaderless.elections >= 1 && leaderless.longest_ms > 0, "{leaderless:?}");
     eprintln!("leaderless for {} ms", leaderless.longest_ms);
     members.end().await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn members_are_asked_through_the_port_forward_as_well() {
-    let name = name_of(Members::shared().await);
-    let reader = Reader::start(Route::PortForward).await;
-    let (status, _) = reader.until(&name, "all serve", |status| status.health == Health::Serves && status.data_size.is_some()).await;
-    assert_eq!(status.members.iter().filter(|member| member.state == MemberState::Leader).count(), 1);
-    let read = reader.znode(&name, |query| query.path = "/zookeeper".into()).await;
-    let page = read.unwrap();
-    assert!(page.levels[1].children.iter().any(|child| child.name == "config"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

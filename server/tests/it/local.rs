@@ -10,7 +10,7 @@ use std::{
 
 use reqwest::{Client, StatusCode};
 
-use crate::support::kube;
+use crate::support::{environment::program_path, kube, process::unprivileged};
 
 /// Postgres does not run as root, whom tests often are; its own user has no way to the program and the kubeconfig, so all of it is in the home.
 fn at_home(home: &Path) -> Command {
@@ -20,12 +20,10 @@ fn at_home(home: &Path) -> Command {
         fs::copy(kube::panel_kubeconfig(), home.join("kubeconfig")).unwrap();
         Command::new("chmod").arg("-R").arg("a+rwX").arg(home).status().unwrap();
     }
-    let is_root = fs::metadata("/proc/self").is_ok_and(|own| std::os::unix::fs::MetadataExt::uid(&own) == 0);
-    let mut command = if is_root { Command::new("setpriv") } else { Command::new("env") };
-    if is_root {
-        command.args(["--reuid", "postgres", "--regid", "postgres", "--init-groups", "--"]);
-    }
-    command.arg(program).args(["local", "--no-browser", "--listen", "127.0.0.1:0"]);
+    let postgres = fs::read_link(program_path("initdb")).unwrap().with_file_name("");
+    let mut command = unprivileged(&program);
+    command.env("PATH", format!("{}:/usr/bin:/bin", postgres.display()));
+    command.args(["local", "--no-browser", "--listen", "127.0.0.1:0"]);
     command.current_dir(home).env("HOME", home).env("XDG_DATA_HOME", home.join("data")).env("KUBECONFIG", home.join("kubeconfig"));
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     command

@@ -1,4 +1,4 @@
-//! Integration tests that need no kubelet.
+//! Integration tests that need no kubelet. Postgres, Kubernetes' control plane and ZooKeeper run as plain processes on loopback.
 
 #![expect(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test fails by panicking")]
 
@@ -12,6 +12,9 @@ mod archive;
 mod backups;
 mod bad_input;
 mod base;
+mod build_script;
+mod bundle;
+mod chart;
 mod cluster_access;
 mod cluster_silence;
 mod cluster_writes;
@@ -30,6 +33,7 @@ mod maintain;
 mod metrics;
 mod nodes;
 mod notes;
+mod package_access;
 mod page_files;
 mod released;
 mod rest;
@@ -59,6 +63,12 @@ mod znode_usage;
 
 /// Tests against programs that only Debian or a Go compiler can provide. They are ignored by default; `make test-external` runs them.
 mod external {
+    mod alert_receivers;
     mod company;
     mod forecasts;
+    mod pgbouncer;
 }
+
+use support::environment::Tier;
+
+const TIER: Tier = Tier::Loopback;

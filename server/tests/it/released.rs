@@ -5,6 +5,7 @@ use std::process::{Command, Stdio};
 use app::model::timeline::Event;
 use server::maintain::verify_audit;
 
+use crate::support::environment::program;
 use crate::support::{
     panel::{TestPanel, config},
     postgres::TestDatabase,
@@ -29,7 +30,7 @@ async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_
     let database = TestDatabase::without_schema().await;
     let mut unpacked = Command::new("gunzip").args(["-c", FILLED]).stdout(Stdio::piped()).spawn().unwrap();
     let restore = ["-q", "-v", "ON_ERROR_STOP=1", &database.url()];
-    let restored = Command::new("psql").args(restore).stdin(unpacked.stdout.take().unwrap()).stdout(Stdio::null()).status().unwrap();
+    let restored = program("psql").args(restore).stdin(unpacked.stdout.take().unwrap()).stdout(Stdio::null()).status().unwrap();
     assert!(restored.success() && unpacked.wait().unwrap().success());
     let before = rows(&database).await;
     assert!(before.iter().all(|(table, rows)| *rows > 0 || *table == "platform_action"), "{before:?}");

@@ -19,7 +19,6 @@ use crate::support::{
     kube::panel_kubeconfig,
     operations::until,
     panel::{TestPanel, config, test_cluster},
-    pooler::Pooler,
     postgres::TestDatabase,
     process::PanelProcess,
     proxy::Proxy,
@@ -63,17 +62,6 @@ async fn postgres_is_reached_by_tls_as_its_url_says() {
     }
     assert!(reached(url("verify-full", &another)).await.is_err(), "somebody else's authority was believed");
     assert!(reached(url("disable", &authority)).await.is_err(), "it was asked without TLS, and answered");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_pooler_works_by_session_and_is_told_what_it_lacks_by_transaction() {
-    let database = TestDatabase::without_schema().await;
-    let by_session = Pooler::start(&database.url(), "session").await;
-    let panel = TestPanel::start(config(&by_session.url(), vec![])).await;
-    panel.sign_in().await;
-    let by_transaction = Pooler::start(&database.url(), "transaction").await;
-    let refused = Store::connect_lazy(&SecretString::from(by_transaction.url())).unwrap().reach().await.unwrap_err().to_string();
-    assert!(refused.contains("`pool_mode = session`"), "{refused}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,6 +8,7 @@ use serde_json::Value;
 use tokio::process::Command;
 use zookeeper_client::{Acls, CreateMode};
 
+use crate::support::environment::program_path;
 use crate::support::{
     ensemble::TestEnsemble,
     members::{Members, connector},
@@ -19,7 +20,7 @@ use crate::support::{
 
 /// Data as hex and ACL, by the path below the tree.
 async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (String, String)> {
-    let mut python = Command::new("/usr/bin/python3");
+    let mut python = Command::new(std::fs::read_link(program_path("python-kazoo")).unwrap());
     python.args(["-c", include_str!("../fixtures/second_opinion.py"), &members.addresses[0].to_string()]).args(arguments);
     let output = python.output().await.unwrap();
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))

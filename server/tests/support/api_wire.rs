@@ -4,12 +4,14 @@ use std::net::SocketAddr;
 
 use kube::config::Kubeconfig;
 use server::config::ClusterConfig;
-use tempfile::TempDir;
+use tempfile::{NamedTempFile, TempDir};
 use tokio::{
     io::copy_bidirectional,
     net::{TcpListener, TcpStream},
     task::{JoinHandle, JoinSet},
 };
+
+use super::{identity::changed_kubeconfig, kube::panel_kubeconfig, member_wire::Wire};
 
 /// The wire.
 pub struct ApiWire {
@@ -67,4 +69,17 @@ impl ApiWire {
             }
         }));
     }
+}
+
+/// The way to the same cluster over a wire that can be cut.
+pub async fn wired_kubeconfig() -> (Wire, NamedTempFile) {
+    let server = Kubeconfig::read_from(panel_kubeconfig()).unwrap().clusters[0].cluster.clone().unwrap().server.unwrap();
+    let address: SocketAddr = server.trim_start_matches("https://").parse().unwrap();
+    let wire = Wire::before(address).await;
+    let file = changed_kubeconfig(|access| {
+        let cluster = access.clusters[0].cluster.as_mut().unwrap();
+        cluster.server = Some(format!("https://{}", wire.address));
+        cluster.tls_server_name = Some(address.ip().to_string());
+    });
+    (wire, file)
 }

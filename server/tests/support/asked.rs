@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use app::model::Permission;
 use serde::Deserialize;
 
-use super::kube::kubeconfig;
+use super::environment::kubeconfig;
 
 /// One request, as the API server wrote it down.
 #[derive(Debug, Deserialize)]

@@ -1,8 +1,10 @@
 //! A certificate authority of a test's own, by the program that people take for it.
 
-use std::{fs, process::Command};
+use std::fs;
 
 use tempfile::TempDir;
+
+use super::environment::program;
 
 const KEY: [&str; 5] = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
@@ -32,7 +34,7 @@ impl Authority {
     }
 
     fn openssl(&self, first: &[&str], then: &[&str]) {
-        let ran = Command::new("openssl").args(first).args(then).current_dir(self.files.path()).output().expect("openssl");
+        let ran = program("openssl").args(first).args(then).current_dir(self.files.path()).output().expect("openssl");
         assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
     }
 

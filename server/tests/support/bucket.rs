@@ -5,7 +5,7 @@ use std::process::{Child, Stdio};
 use server::config::{BackupConfig, BucketConfig};
 use tempfile::TempDir;
 
-use super::{node, operations::until, process::free};
+use super::{environment::program, operations::until, process::free};
 
 const USER: &str = "menagerie";
 pub const SECRET: &str = "what/only+the=store knows";
@@ -22,7 +22,7 @@ impl TestBucket {
     pub async fn start() -> Self {
         let (address, data) = (free(), tempfile::tempdir().unwrap());
         std::fs::create_dir(data.path().join("backups")).unwrap();
-        let mut command = node::script("minio");
+        let mut command = program("minio");
         command.args(["server", "--address", &address.to_string()]).arg(data.path()).stdout(Stdio::null()).stderr(Stdio::null());
         command.envs([("MINIO_ROOT_USER", USER), ("MINIO_ROOT_PASSWORD", SECRET), ("MINIO_UPDATE", "off"), ("MINIO_BROWSER", "off")]);
         let s3 = BucketConfig {

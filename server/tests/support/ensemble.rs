@@ -1,4 +1,4 @@
-//! A plain ensemble in a namespace of its own on the test node, as somebody without this panel would have made it; the namespace goes when it
+//! A plain ensemble in a namespace of its own, as somebody without this panel would have made it; the namespace goes when it
 //! is dropped.
 
 use app::model::EnsembleName;
@@ -15,7 +15,13 @@ use kube::{
 use serde_json::{Value, json};
 use server::config::ClusterConfig;
 
-use super::{at_once, node, panel::test_cluster};
+use super::{
+    environment::{Tier, cluster_client},
+    kubelet::Kubelet,
+    loopback::{self, ServerConfig},
+    node,
+    panel::test_cluster,
+};
 
 /// The name of every ensemble made here; its namespace tells them apart.
 pub const NAME: &str = "zk";
@@ -24,6 +30,7 @@ pub const NAME: &str = "zk";
 pub struct TestEnsemble {
     pub client: Client,
     pub namespace: String,
+    kubelet: Option<Kubelet>,
 }
 
 /// What may be peculiar about an ensemble.
@@ -59,7 +66,7 @@ impl TestEnsemble {
         let namespace = format!("it-{}", &uuid::Uuid::new_v4().simple().to_string()[..12]);
         let object: Namespace = object(json!({"metadata": {"name": namespace}}));
         Api::<Namespace>::all(client.clone()).create(&PostParams::default(), &object).await.expect("a namespace");
-        Self { client, namespace }
+        Self { client, namespace, kubelet: None }
     }
 
     /// Members that were told of each other at start, without `reconfig`.
@@ -69,7 +76,7 @@ impl TestEnsemble {
 
     /// The same, with peculiarities.
     pub async fn shaped(cluster: &ClusterConfig, members: u16, shape: &Shape) -> Self {
-        let this = Self::nowhere(cluster).await;
+        let mut this = Self::nowhere(cluster).await;
         let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": NAME});
         let meta = |name: &str| json!({"name": name, "labels": labels});
         let settings = zoo_cfg(members, shape.secure_port) + shape.zoo_cfg;
@@ -94,8 +101,9 @@ impl TestEnsemble {
             let port = json!({"name": "secure-client", "containerPort": port});
             pod["containers"][0]["ports"].as_array_mut().expect("ports").push(port);
         }
-        if !shape.jaas.is_empty() {
-            let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});
+        let jaas_flag = (!shape.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned());
+        if let Some(flag) = &jaas_flag {
+            let flags = json!({"name": "SERVER_JVMFLAGS", "value": flag});
             pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
         }
         if shape.ends_after_s > 0 {
@@ -103,6 +111,9 @@ impl TestEnsemble {
             pod["containers"][0]["lifecycle"] = json!({"preStop": {"exec": {"command": wait}}});
         }
         this.create::<StatefulSet>(json!({"metadata": meta(NAME), "spec": set})).await;
+        let files = shape.files.iter().cloned().chain([("jaas.conf", shape.jaas.to_owned())]).collect();
+        let config = ServerConfig { version: "3.9.4".into(), zoo_cfg: settings, files, jvm_flags: jaas_flag.into_iter().collect() };
+        this.kubelet = Kubelet::start_if_needed(&this.namespace, config);
         this
     }
 
@@ -137,8 +148,13 @@ impl TestEnsemble {
         pods.items.into_iter().filter_map(|pod| pod.metadata.uid).collect()
     }
 
-    /// `host:port` of its client Service, reachable from this machine.
+    /// Returns a connect string that works from this machine: the client Service, or on loopback, where Services lead nowhere, the pods.
     pub async fn client_address(&self) -> String {
+        if crate::TIER == Tier::Loopback {
+            let pods = self.pods().list(&kube::api::ListParams::default()).await.expect("the pods");
+            let addresses = pods.into_iter().filter_map(|pod| Some(format!("{}:{CLIENT_PORT}", pod.status?.pod_ip?)));
+            return addresses.collect::<Vec<_>>().join(",");
+        }
         let services: Api<Service> = Api::namespaced(self.client.clone(), &self.namespace);
         let found = services.list(&kube::api::ListParams::default()).await.expect("the services").items;
         let specs = found.into_iter().filter_map(|service| service.spec);
@@ -163,10 +179,11 @@ impl TestEnsemble {
 impl Drop for TestEnsemble {
     fn drop(&mut self) {
         if std::thread::panicking() {
-            at_once::show(&node::last_words(&self.namespace));
+            let logs = if crate::TIER == Tier::Node { node::last_words } else { loopback::log_tails };
+            eprintln!("{}", logs(&self.namespace));
         }
         // Not by the test's own client, whose runtime ends with the test: what stayed would take the node's time from the others.
-        drop(node::script("kubectl").args(["delete", "namespace", &self.namespace, "--wait=false"]).output());
+        drop(cluster_client("kubectl").args(["delete", "namespace", &self.namespace, "--wait=false"]).output());
     }
 }
 

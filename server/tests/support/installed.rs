@@ -2,20 +2,17 @@
 
 use std::{
     io::{BufRead, BufReader},
-    path::{Path, PathBuf},
+    path::Path,
     process::{Child, ChildStdout, Command, Stdio},
 };
 
+use super::environment::{cluster_client, repository};
 use super::node;
 
 /// The panel's image, under the names of two versions, and a Postgres that does what the official image does.
 pub const PANEL: &str = "docker.io/local/menagerie";
 pub const POSTGRES: &str = "docker.io/local/postgres:17";
 pub const VERSIONS: [&str; 2] = ["now", "next"];
-
-fn local(name: &str) -> PathBuf {
-    PathBuf::from(node::path()).with_file_name(name)
-}
 
 /// What a command said; it has to succeed.
 pub fn said(command: &mut Command) -> String {
@@ -29,8 +26,8 @@ pub fn import_images() {
     let folder = tempfile::tempdir().unwrap();
     let archives = ["panel.tar", "postgres.tar"].map(|name| folder.path().join(name));
     let names = VERSIONS.map(|version| format!("{PANEL}:{version}"));
-    said(Command::new(local("../../deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
-    said(Command::new(local("postgres-image.sh")).arg(&archives[1]).arg(POSTGRES));
+    said(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
+    said(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archives[1]).arg(POSTGRES));
     for archive in archives {
         let file = std::fs::File::open(archive).unwrap();
         said(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
@@ -39,24 +36,24 @@ pub fn import_images() {
 
 /// kubectl in a namespace.
 pub fn kubectl(namespace: &str, arguments: &[&str]) -> String {
-    said(node::script("kubectl").args(["-n", namespace]).args(arguments))
+    said(cluster_client("kubectl").args(["-n", namespace]).args(arguments))
 }
 
 /// The chart in a namespace, with values.
 pub fn helm(verb: &str, namespace: &str, values: &[&str]) -> String {
-    let mut command = node::script("helm");
-    command.args([verb, "panel"]).arg(local("../../deploy/chart")).args(["--namespace", namespace]);
+    let mut command = cluster_client("helm");
+    command.args([verb, "panel"]).arg(repository("deploy/chart")).args(["--namespace", namespace]);
     said(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
 }
 
 /// The chart's objects with values, and what the API server says of them without keeping any.
 pub fn tried(values: &Path, arguments: &[&str]) -> (String, String) {
-    let mut template = node::script("helm");
-    template.args(["template", "panel"]).arg(local("../../deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
+    let mut template = cluster_client("helm");
+    template.args(["template", "panel"]).arg(repository("deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
     let objects = said(template.args(arguments));
     let file = values.with_extension("objects");
     std::fs::write(&file, &objects).unwrap();
-    let mut apply = node::script("kubectl");
+    let mut apply = cluster_client("kubectl");
     let accepted = said(apply.args(["apply", "--dry-run=server", "--validate=strict", "--filename"]).arg(file));
     (objects, accepted)
 }
@@ -71,7 +68,7 @@ pub struct Forwarded {
 
 impl Forwarded {
     pub fn to(namespace: &str, service: &str) -> Self {
-        let mut command = node::script("kubectl");
+        let mut command = cluster_client("kubectl");
         let mut child = command.args(["-n", namespace, "port-forward", service, ":80"]).stdout(Stdio::piped()).spawn().unwrap();
         let mut line = String::new();
         let mut says = BufReader::new(child.stdout.take().unwrap());

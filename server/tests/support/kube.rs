@@ -24,14 +24,9 @@ use tokio::{
 };
 use uuid::Uuid;
 
-use super::{members, panel::test_cluster};
+use super::{environment::kubeconfig, members, panel::test_cluster};
 
 const IMAGE: &str = "docker.io/local/zookeeper:3.9.4";
-
-/// The kubeconfig of the node for tests.
-pub fn kubeconfig() -> PathBuf {
-    std::env::var_os("MENAGERIE_TEST_KUBECONFIG").expect("set MENAGERIE_TEST_KUBECONFIG to the kubeconfig of a node (`make dev-up`)").into()
-}
 
 /// Who the panel is on that node: its roles are those of `deploy/kubernetes/`.
 pub fn panel_kubeconfig() -> PathBuf {

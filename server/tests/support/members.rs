@@ -1,10 +1,10 @@
-//! Real members on the local node: a StatefulSet of the local images in a namespace of its own, with the super-user's password `secret`.
+//! Real members: a StatefulSet in a namespace of its own, with the super-user's password `secret`.
 
-use std::{net::SocketAddr, path::PathBuf, time::Duration};
+use std::{fs, net::SocketAddr, time::Duration};
 
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
-    core::v1::{Namespace, Pod, Service},
+    core::v1::{Namespace, Pod, PodStatus, Service},
 };
 use kube::{
     Api, Client, Config,
@@ -16,6 +16,12 @@ use serde_json::{Value, json};
 use server::{observed::Answer, zk::four_letter};
 use tokio::{net::TcpStream, time::sleep};
 
+use super::{
+    environment::{self, kubeconfig},
+    kubelet::Kubelet,
+    loopback::ServerConfig,
+};
+
 const LIMIT: Duration = Duration::from_secs(2);
 
 /// `DigestAuthenticationProvider.generateDigest("super:secret")`.
@@ -25,15 +31,13 @@ const SUPER_DIGEST: &str = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 pub struct Members {
     pub namespace: String,
     pub addresses: Vec<SocketAddr>,
+    _kubelet: Option<Kubelet>,
 }
 
 /// A client of the test node.
-#[expect(clippy::disallowed_methods, reason = "tests are told by the environment where their node is")]
 pub async fn kube() -> Client {
     let _ = rustls::crypto::ring::default_provider().install_default();
-    let file =
-        std::env::var("MENAGERIE_TEST_KUBECONFIG").expect("MENAGERIE_TEST_KUBECONFIG: `make test` and `make dev-up` say where it is");
-    let config = Kubeconfig::read_from(PathBuf::from(file)).unwrap();
+    let config = Kubeconfig::read_from(kubeconfig()).unwrap();
     Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
 }
 
@@ -45,17 +49,34 @@ impl Members {
         create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}})).await;
         create::<Service>(&Api::namespaced(client.clone(), &namespace), headless()).await;
         create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version)).await;
-        let mut addresses = Vec::new();
-        for ordinal in 0..count {
-            addresses.push(serving(&Api::namespaced(client.clone(), &namespace), &format!("zk-{ordinal}")).await);
-        }
-        Self { namespace, addresses }
+        let kubelet = Kubelet::start_if_needed(&namespace, server_config(&namespace, count, version));
+        Self::serving(namespace, count, kubelet).await
     }
 
-    /// The same members, for tests that only read: started by whoever comes first.
+    async fn serving(namespace: String, count: u16, kubelet: Option<Kubelet>) -> Self {
+        let pods = Api::namespaced(kube().await, &namespace);
+        let mut addresses = Vec::new();
+        for ordinal in 0..count {
+            addresses.push(serving(&pods, &format!("zk-{ordinal}")).await);
+        }
+        Self { namespace, addresses, _kubelet: kubelet }
+    }
+
+    /// Three members that all tests share, in all processes. The first test to ask starts them, and nobody stops them.
     pub async fn shared() -> &'static Self {
         static SHARED: tokio::sync::OnceCell<Members> = tokio::sync::OnceCell::const_new();
-        SHARED.get_or_init(|| Self::start("shared", 3, "3.9.4")).await
+        SHARED.get_or_init(Self::find_or_start_shared).await
+    }
+
+    async fn find_or_start_shared() -> Self {
+        let _lock = environment::lock("shared-members").await;
+        let record = kubeconfig().with_file_name("shared-members");
+        if let Ok(namespace) = fs::read_to_string(&record) {
+            return Self::serving(namespace, 3, None).await;
+        }
+        let members = Self::start("shared", 3, "3.9.4").await;
+        fs::write(record, &members.namespace).unwrap();
+        members
     }
 
     /// Takes them away.
@@ -97,7 +118,9 @@ where
 
 async fn serving(pods: &Api<Pod>, name: &str) -> SocketAddr {
     for _ in 0..600 {
-        let ip = pods.get_opt(name).await.unwrap().and_then(|pod| pod.status?.pod_ip);
+        let status = pods.get_opt(name).await.unwrap().and_then(|pod| pod.status);
+        let is_ready = |status: &PodStatus| status.container_statuses.iter().flatten().any(|container| container.ready);
+        let ip = status.filter(is_ready).and_then(|status| status.pod_ip);
         if let Some(ip) = ip {
             let address = SocketAddr::new(ip.parse().unwrap(), 2181);
             if matches!(srvr(address).await, Answer::Serving { .. }) {
@@ -116,9 +139,27 @@ fn headless() -> Value {
     })
 }
 
+fn server_lines(namespace: &str, count: u16) -> Vec<String> {
+    (0..count).map(|n| format!("server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181", n + 1)).collect()
+}
+
+fn super_digest_flag() -> String {
+    format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST}")
+}
+
+/// Returns what the image's entrypoint makes of the variables in `stateful_set`.
+fn server_config(namespace: &str, count: u16, version: &str) -> ServerConfig {
+    let zoo_cfg = format!(
+        "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit=2\nmaxClientCnxns=60\nstandaloneEnabled={}\n\
+         4lw.commands.whitelist=srvr,mntr\nreconfigEnabled=true\n{}",
+        count == 1,
+        server_lines(namespace, count).join("\n")
+    );
+    ServerConfig { version: version.into(), zoo_cfg, files: Vec::new(), jvm_flags: vec![super_digest_flag()] }
+}
+
 fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
-    let servers: String =
-        (0..count).map(|n| format!("server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181 ", n + 1)).collect();
+    let servers = server_lines(namespace, count).join(" ");
     let script = format!(
         "export ZOO_MY_ID=$((${{HOSTNAME##*-}} + 1)) ZOO_SERVERS='{servers}'; exec /docker-entrypoint.sh zkServer.sh start-foreground"
     );
@@ -144,7 +185,7 @@ fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
                             {"name": "ZOO_DATA_LOG_DIR", "value": "/data/log"},
                             {"name": "ZOO_CFG_EXTRA", "value": "reconfigEnabled=true"},
                             {"name": "ZK_SERVER_HEAP", "value": "160"},
-                            {"name": "SERVER_JVMFLAGS", "value": format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST}")},
+                            {"name": "SERVER_JVMFLAGS", "value": super_digest_flag()},
                         ],
                         "resources": {"requests": {"cpu": "10m", "memory": "64Mi"}},
                         "volumeMounts": [{"name": "data", "mountPath": "/data"}],

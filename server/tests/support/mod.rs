@@ -3,18 +3,22 @@
 #![expect(dead_code, reason = "each test program uses only a part")]
 
 pub mod actor;
+pub mod alerts;
 pub mod api_wire;
 pub mod asked;
-pub mod at_once;
 pub mod authority;
 pub mod bucket;
+pub mod credentials;
 pub mod door;
 pub mod ensemble;
+pub mod environment;
 pub mod events;
 pub mod identity;
 pub mod installed;
 pub mod kube;
+pub mod kubelet;
 pub mod labelled;
+pub mod loopback;
 pub mod made;
 pub mod member_wire;
 pub mod members;
@@ -29,7 +33,9 @@ pub mod postgres;
 pub mod process;
 pub mod provider;
 pub mod proxy;
+pub mod reader;
 pub mod receivers;
+pub mod roles;
 pub mod sessions;
 pub mod shell;
 pub mod silent;

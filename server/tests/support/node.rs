@@ -2,22 +2,14 @@
 
 use std::process::{Command, Output};
 
+use super::environment::repository;
+
 /// A command of `end2end/local/node.sh`; the node's name comes after the verb.
 pub fn script(verb: &str) -> Command {
-    let mut command = Command::new(path());
-    command.arg(verb).arg(name());
+    let name = std::env::var_os("MENAGERIE_TEST_NODE").expect("MENAGERIE_TEST_NODE is not set: run this test with `make test-cluster`");
+    let mut command = Command::new(repository("end2end/local/node.sh"));
+    command.arg(verb).arg(name);
     command
-}
-
-/// Where `node.sh` lies; scripts of operators lie beside it.
-pub fn path() -> std::ffi::OsString {
-    let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../end2end/local/node.sh");
-    std::env::var_os("MENAGERIE_NODE_SH").unwrap_or_else(|| usual.into())
-}
-
-/// The node that the tests use.
-pub fn name() -> std::ffi::OsString {
-    std::env::var_os("MENAGERIE_TEST_NODE").expect("MENAGERIE_TEST_NODE: `make dev-up` says it")
 }
 
 /// The pods of a namespace with the end of what their containers said: why a member did not serve is gone with its namespace.

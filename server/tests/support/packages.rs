@@ -15,16 +15,12 @@ use kube::{
 };
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde_json::json;
-use tokio::sync::{Mutex, MutexGuard};
 
-use super::{members, panel::PACKAGES};
+use super::{environment, members, panel::PACKAGES};
 
-/// A cluster has one enabled package: who changes it, and who makes ensembles of it, take turns.
-static PLATFORM: Mutex<()> = Mutex::const_new(());
-
-/// The platform of the test node, for one test.
-pub async fn platform() -> MutexGuard<'static, ()> {
-    PLATFORM.lock().await
+/// Waits for the platform of the test node. A cluster has one enabled package, so tests that change or use it take turns.
+pub async fn platform() -> fs::File {
+    environment::lock("platform").await
 }
 
 /// The files of a package.

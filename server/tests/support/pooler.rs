@@ -1,17 +1,14 @@
 //! PgBouncer before the Postgres of the tests, as Debian has it.
 
-use std::{
-    fs::Permissions,
-    net::SocketAddr,
-    os::unix::fs::PermissionsExt,
-    process::{Child, Command},
-    str::FromStr,
-};
+use std::{fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr};
 
 use sqlx::postgres::PgConnectOptions;
 use tempfile::TempDir;
 
-use super::process::{free, listens};
+use super::{
+    environment::program_path,
+    process::{free, listens, unprivileged},
+};
 
 /// A running one; it is killed when dropped.
 pub struct Pooler {
@@ -36,11 +33,7 @@ impl Pooler {
         std::fs::write(&file, text).unwrap();
         // It refuses to run as root.
         std::fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
-        let child = Command::new("setpriv")
-            .args(["--reuid", "postgres", "--regid", "postgres", "--init-groups", "pgbouncer", "--quiet"])
-            .arg(&file)
-            .spawn()
-            .unwrap();
+        let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap()).arg("--quiet").arg(&file).spawn().unwrap();
         let started = Self { child, address, database, _folder: folder };
         listens(address).await;
         started

@@ -1,16 +1,16 @@
-//! A database for one test, on the server that `DATABASE_URL` names, dropped at the end. It belongs to an ordinary role, as people's do. Without that
-//! variable a test fails: it never passes by not looking.
+//! A database for one test, dropped at its end. It belongs to an ordinary role, as in production.
 
 use std::str::FromStr;
 
 use secrecy::SecretString;
 use server::store::Store;
+use sha2::{Digest, Sha256};
 use sqlx::{
     Connection, Executor, PgConnection,
     postgres::{PgConnectOptions, PgPool},
 };
 
-use super::at_once;
+use super::environment;
 
 /// Of `end2end/local/postgres.sh`.
 const OWNER: &str = "menagerie";
@@ -29,18 +29,19 @@ pub struct TestDatabase {
 impl TestDatabase {
     /// An empty database, migrated.
     pub async fn new() -> Self {
-        let database = Self::without_schema().await;
-        database.store.migrate().await.expect("the migrations run on an empty database");
-        database
+        Self::copy_of(&migrated_template().await).await
     }
 
     /// An empty database.
     pub async fn without_schema() -> Self {
-        at_once::tell();
-        let server = server_url();
+        Self::copy_of("template1").await
+    }
+
+    async fn copy_of(template: &str) -> Self {
+        let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
-        let mut admin = PgConnection::connect(&server).await.expect("the Postgres of DATABASE_URL answers");
-        admin.execute(sqlx::AssertSqlSafe(format!("create database {name}"))).await.expect("a database can be made");
+        let mut admin = PgConnection::connect(&server).await.expect("Postgres answers");
+        admin.execute(sqlx::AssertSqlSafe(format!("create database {name} template {template}"))).await.expect("a database can be made");
         let url = with_database(&server, &name);
         let store = Store::connect_lazy(&SecretString::from(url.clone())).unwrap();
         let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&by(SUPERUSER, &url)).unwrap());
@@ -75,10 +76,23 @@ impl Drop for TestDatabase {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "tests are told by the environment which Postgres is theirs")]
-fn server_url() -> String {
-    std::env::var("DATABASE_URL")
-        .expect("DATABASE_URL must name a Postgres on which tests may make databases, as `end2end/local/postgres.sh url` prints it")
+/// Returns the name of a database that has all migrations and no connections. The first test to ask creates it.
+async fn migrated_template() -> String {
+    let migrations = sqlx::migrate!("../migrations");
+    let digest = migrations.iter().fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum)).finalize();
+    let template = format!("menagerie_template_{}", hex::encode(&digest[..8]));
+    let _lock = environment::lock("database-template").await;
+    let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres answers");
+    let found = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
+    if found.is_none() {
+        // Only a complete one gets the name.
+        let draft = TestDatabase::without_schema().await;
+        draft.store.migrate().await.expect("the migrations run on an empty database");
+        let disconnect = "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = $1 and usename = current_user";
+        sqlx::query(disconnect).bind(&draft.name).execute(&mut admin).await.unwrap();
+        admin.execute(sqlx::AssertSqlSafe(format!("create database {template} template {}", draft.name))).await.unwrap();
+    }
+    template
 }
 
 /// The same database, another role.
@@ -89,6 +103,6 @@ fn by(role: &str, url: &str) -> String {
 /// The same server, another database.
 fn with_database(server: &str, name: &str) -> String {
     let (head, query) = server.split_once('?').map_or((server, String::new()), |(head, query)| (head, format!("?{query}")));
-    let cut = head.rfind('/').expect("DATABASE_URL has a path");
+    let cut = head.rfind('/').expect("a database URL has a path");
     format!("{}/{name}{query}", &head[..cut])
 }

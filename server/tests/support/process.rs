@@ -2,7 +2,8 @@
 
 use std::{
     net::{SocketAddr, TcpListener},
-    path::PathBuf,
+    os::unix::process::CommandExt,
+    path::{Path, PathBuf},
     process::{Child, Command, Stdio},
     time::Duration,
 };
@@ -15,7 +16,7 @@ use kube::{
 use server::config::ClusterConfig;
 use tempfile::TempDir;
 
-use super::{kube::kubeconfig, node};
+use super::environment::{kubeconfig, repository};
 
 /// An address on this machine that was free a moment ago.
 pub fn free() -> SocketAddr {
@@ -31,6 +32,16 @@ pub async fn listens(address: SocketAddr) {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     panic!("nobody listens on {address}");
+}
+
+/// Prepares a run of a program that refuses to run as root: as `nobody` if the tests do.
+pub fn unprivileged(program: &Path) -> Command {
+    const NOBODY: u32 = 65_534;
+    let mut command = Command::new(program);
+    if rustix::process::geteuid().is_root() {
+        command.uid(NOBODY).gid(NOBODY);
+    }
+    command
 }
 
 /// A running `menagerie serve`; it is killed when dropped.
@@ -95,7 +106,7 @@ impl Drop for PanelProcess {
     }
 }
 
-/// A second API server of the test node, on port 6444, that cannot stream the first list of a watch; it is killed when dropped.
+/// A second API server on loopback, on port 6444, that cannot stream the first list of a watch; it is killed when dropped.
 pub struct OlderApiServer(Child);
 
 impl OlderApiServer {
@@ -115,8 +126,8 @@ impl OlderApiServer {
     }
 
     fn spawn() -> Self {
-        let mut command = node::script("older-apiserver");
-        command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        let mut command = Command::new(repository("end2end/services/services.sh"));
+        command.arg("older-apiserver").stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         Self(command.spawn().unwrap())
     }
 }

@@ -9,7 +9,7 @@ use std::{
 use reqwest::{Client, Response, redirect::Policy};
 use serde_json::json;
 
-use super::{node, panel::patient, process::free};
+use super::{environment::program, panel::patient, process::free};
 
 /// The client's secret, and the person.
 pub const SECRET: &str = "what only the panel and the provider know";
@@ -60,7 +60,7 @@ impl Provider {
         });
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), config.to_string()).unwrap();
-        let mut command = node::script("dex");
+        let mut command = program("dex");
         command.arg("serve").arg(file.path()).env("DEX_SESSIONS_ENABLED", "true").stdout(Stdio::null()).stderr(Stdio::null());
         self.child = Some(command.spawn().unwrap());
         let known = format!("{}/.well-known/openid-configuration", self.issuer());

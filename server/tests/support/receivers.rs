@@ -19,7 +19,7 @@ use server::config::{ReceiverConfig, ReceiverKind};
 use tempfile::TempDir;
 use tokio::{net::TcpListener, task::JoinHandle};
 
-use super::{node, operations::until, process::free};
+use super::{environment::program, operations::until, process::free};
 
 pub const SECRET: &str = "what only the receiver knows";
 
@@ -109,7 +109,7 @@ impl Tool {
         std::fs::write(files.path().join("prometheus.yml"), format!("rule_files: [{rules:?}]\n")).unwrap();
         std::fs::write(files.path().join("past"), format!("{samples}# EOF\n")).unwrap();
         let fill = ["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=720h", "past", "data"];
-        let filled = node::script("promtool").args(fill).current_dir(files.path()).output().unwrap();
+        let filled = program("promtool").args(fill).current_dir(files.path()).output().unwrap();
         assert!(filled.status.success(), "{filled:?}");
         let flags = [
             "--config.file=prometheus.yml",
@@ -121,7 +121,7 @@ impl Tool {
     }
 
     async fn start(name: &str, flags: &[&str], files: TempDir, at: SocketAddr, ready: &str) -> Self {
-        let child = node::script(name).args(flags).current_dir(files.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+        let child = program(name).args(flags).current_dir(files.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
         let this = Self { url: format!("http://{at}"), child, _files: files };
         until(name, 120, async || reqwest::get(format!("{}{ready}", this.url)).await.is_ok_and(|answer| answer.status() == 200)).await;
         this

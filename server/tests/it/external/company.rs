@@ -34,6 +34,7 @@ async fn panel_with(renew_s: u32) -> (TestPanel, Provider, TestDatabase) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs dex: `make test-external`"]
 async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_their_groups() {
     let shared = Members::shared().await;
     let (panel, _provider, _database) = panel_with(600).await;
@@ -78,6 +79,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs dex: `make test-external`"]
 async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_is_somebody_elses() {
     let (panel, _provider, _database) = panel_with(600).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
@@ -95,6 +97,7 @@ async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs dex: `make test-external`"]
 async fn a_provider_that_is_away_throws_nobody_out_and_one_that_knows_somebody_no_longer_does() {
     let (panel, mut provider, _database) = panel_with(1).await;
     let mei = Browser::new(&panel.url);

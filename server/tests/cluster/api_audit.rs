@@ -1,0 +1,57 @@
+//! What the server asked of Kubernetes in all other tests, by the API servers' audit logs.
+
+use std::{collections::BTreeSet, path::Path};
+
+use app::model::{Permission, action::ActionKind, driver::DriverKind, plan::RestartBy};
+use k8s_openapi::api::rbac::v1::ClusterRole;
+use server::cluster::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
+
+use crate::support::asked::Asked;
+use crate::support::roles::given;
+
+/// The panel of all tests, as `service-account.yaml` names it.
+const PANEL: &str = "system:serviceaccount:menagerie:menagerie";
+
+/// Given because Kubernetes 1.35 and newer ask for it; the local node is older and does not.
+const NOT_ASKED_FOR_HERE: [Permission; 1] = [Permission::of("create", "", "pods/portforward")];
+
+/// What Kubernetes gives everybody, by `system:basic-user` and `system:public-info-viewer`.
+const FOR_EVERYBODY: [Permission; 2] = [
+    Permission::of("create", "authorization.k8s.io", "selfsubjectaccessreviews"),
+    Permission::of("create", "authorization.k8s.io", "selfsubjectrulesreviews"),
+];
+
+/// Whether the API server lives, and which kinds of operators it serves; both are for everybody.
+const BESIDE_OBJECTS: [&str; 5] =
+    ["/apis", "/apis/middleware.cn/v1", "/apis/zookeeper.pravega.io/v1beta1", "/apis/zookeeper.stackable.tech/v1alpha1", "/version"];
+
+fn given_by_all() -> BTreeSet<Permission> {
+    ["read.yaml", "reach.yaml", "act.yaml", "packages.yaml", "operators.yaml"].into_iter().flat_map(given).collect()
+}
+
+fn taken(asked: &[Asked]) -> BTreeSet<Permission> {
+    asked.iter().flat_map(Asked::took).collect()
+}
+
+#[test]
+#[ignore = "reads what all the other tests did: `.ci/run` runs it after them"]
+fn the_tests_asked_for_nothing_but_what_the_roles_give() {
+    let asked = Asked::all(PANEL);
+    let refused: Vec<_> = asked.iter().filter(|asked| asked.refused()).collect();
+    assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), asked.len());
+
+    let (took, given) = (taken(&asked), given_by_all());
+    let elsewhere: Vec<_> = took.difference(&given).filter(|permission| !FOR_EVERYBODY.contains(permission)).collect();
+    assert!(elsewhere.is_empty(), "used and not given by the roles: {elsewhere:?}");
+    let others: BTreeSet<_> = asked.iter().filter(|asked| asked.took().is_empty()).map(|asked| asked.address.as_str()).collect();
+    assert_eq!(others, BTreeSet::from(BESIDE_OBJECTS), "asked for beside objects");
+    println!("{} requests, none refused; {} of {} permissions used", asked.len(), given.intersection(&took).count(), given.len());
+}
+
+#[test]
+#[ignore = "reads what all the other tests did, the long ones too: `make test-all` runs it after them"]
+fn the_tests_asked_for_all_that_the_roles_give() {
+    let (took, given) = (taken(&Asked::all(PANEL)), given_by_all());
+    let unused: Vec<_> = given.difference(&took).filter(|permission| !NOT_ASKED_FOR_HERE.contains(permission)).collect();
+    assert!(unused.is_empty(), "given and never used: {unused:?}");
+}

@@ -1,0 +1,46 @@
+//! Operations with Kubernetes permissions in one namespace only.
+
+use app::{
+    error::AppError,
+    model::{
+        EnsembleName, Permission,
+        action::ActionKind,
+        create::{CreateFault, CreateForm, Field, FieldFault},
+        driver::DriverKind,
+        plan::{Guard, GuardFact, Intent, Plan},
+    },
+};
+use server::config::{ClusterConfig, Route};
+
+use crate::support::{
+    asked::Asked,
+    ensemble::TestEnsemble,
+    identity::{Identity, changed_kubeconfig},
+    kube::{Site, panel_kubeconfig, watched},
+    made::{create, form},
+    operations::{admin, ask, ended, serves, succeeded, until},
+    panel::{TestPanel, config, test_cluster},
+    postgres::TestDatabase,
+    process::{OlderApiServer, over_port_6444},
+};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_panel_of_one_namespace_needs_rights_there_alone() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let (name, namespace) = (ensemble.name(), &ensemble.namespace);
+    let tenant = Identity::new(&ensemble.client, namespace).await.may_here("menagerie-read").await;
+    let tenant = tenant.may_here("menagerie-act").await.may_here("menagerie-secrets").await;
+    let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..directly(&tenant) };
+    let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
+    let services = &panel.panel.services;
+    serves(services, &name).await;
+    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    succeeded(&ended(services, &id, 120).await);
+    succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
+
+    let elsewhere = CreateForm { namespace: "default".into(), ..form(&name, 1) };
+    let fault = CreateFault { field: Field::Namespace, fault: FieldFault::OtherNamespace { only: namespace.clone() } };
+    assert_eq!(services.get_create(&admin(), elsewhere).await.unwrap().faults, [fault]);
+    tenant.remove().await;
+}

@@ -1,0 +1,41 @@
+//! The objects of a new ensemble, as far as they can be checked without running them.
+
+use k8s_openapi::api::core::v1::Namespace;
+use kube::{
+    Api,
+    api::{Patch, PatchParams},
+};
+use serde_json::json;
+use server::config::Route;
+
+use crate::support::environment::program;
+use crate::support::kube::{Site, spec};
+
+/// The bundle holds compiled Java, because members have no compiler: it is what its source makes.
+#[test]
+fn the_compiled_probes_are_what_their_source_makes() {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cluster/bundle");
+    let made = tempfile::tempdir().unwrap();
+    let compiler = program("javac")
+        .args(["--release", "8", "-g:none", "-Xlint:-options", "-d"])
+        .args([made.path(), &folder.join("Probes.java")])
+        .output()
+        .expect("a JDK, which the images need, too");
+    assert!(compiler.status.success(), "{}", String::from_utf8_lossy(&compiler.stderr));
+    let read = |path: std::path::PathBuf| std::fs::read(path).unwrap();
+    assert!(read(made.path().join("Probes.class")) == read(folder.join("Probes.class")), "compile Probes.java anew");
+}
+
+#[tokio::test]
+async fn a_bundle_names_no_user_where_the_cluster_chooses_them() {
+    let site = Site::new(Route::Auto).await;
+    let name = site.name("zk-any");
+    let names_user = || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
+    site.until("the namespace is known", async || names_user().then_some(())).await;
+    // As OpenShift marks each namespace.
+    let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
+    let namespaces: Api<Namespace> = Api::all(site.client.clone());
+    namespaces.patch(&site.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
+    site.until("a bundle without users", async || (!names_user()).then_some(())).await;
+    site.remove().await;
+}

@@ -1,0 +1,41 @@
+//! Servers that alert on the shared ensemble.
+
+use app::model::alert::Rule;
+use serde_json::{Value, json};
+use server::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
+
+use super::{
+    members::Members,
+    panel::{TestPanel, config, test_cluster},
+    people::{Program, program},
+    postgres::TestDatabase,
+};
+
+/// A replica that looks after the shared ensemble.
+pub async fn replica(database: &TestDatabase, receivers: &[ReceiverConfig]) -> TestPanel {
+    let cluster = ClusterConfig { namespace: Some(Members::shared().await.namespace.clone()), ..test_cluster() };
+    let mut config = config(&database.url(), vec![cluster]);
+    (config.alerts, config.history.enabled) = (AlertsConfig { enabled: true, receivers: receivers.into() }, true);
+    TestPanel::start(config).await
+}
+
+/// The first replica, with every rule off: on a busy machine they would fire with good reason.
+pub async fn calm(database: &TestDatabase, receivers: &[ReceiverConfig]) -> (TestPanel, Program) {
+    let panel = replica(database, receivers).await;
+    panel.sign_in().await;
+    let admin = program(&panel, "admin", "*").await;
+    for rule in Rule::ALL {
+        assert_eq!(admin.post("/alert-thresholds", &json!({"scope": "*", "rule": rule.key(), "off": true})).await.0, 201);
+    }
+    (panel, admin)
+}
+
+/// Every server has open files, and none has all.
+pub async fn limit(admin: &Program, percent: u32) {
+    let threshold = json!({"scope": "test", "rule": "file_descriptors", "limit": percent, "seconds": 1});
+    assert_eq!(admin.post("/alert-thresholds", &threshold).await.0, 201);
+}
+
+pub async fn items(admin: &Program, path: &str) -> Vec<Value> {
+    admin.get(path).await.1["items"].as_array().cloned().unwrap_or_default()
+}

@@ -1,0 +1,160 @@
+//! Stands in for the scheduler, the volume provisioner and the kubelet of one namespace, on the control plane without a node.
+//!
+//! The real StatefulSet controller creates the pods. This binds each one, runs its server as a process and reports its status. It doesn't
+//! read the pod's command, and offers no logs, `exec` or port-forward: tests of those belong in `tests/cluster`.
+
+use std::{collections::HashMap, net::Ipv4Addr, pin::pin, thread, time::Duration};
+
+use futures::StreamExt;
+use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Pod};
+use kube::{
+    Api, Client, ResourceExt,
+    api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions},
+    runtime::{WatchStreamExt, watcher},
+};
+use serde_json::{Value, json};
+use server::clock::Clock;
+use tokio::{net::TcpStream, time::sleep};
+use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
+
+use super::{
+    environment::Tier,
+    loopback::{LoopbackEnsemble, Server, ServerConfig},
+    members,
+};
+
+/// The node in `end2end/services/objects.yaml`.
+const NODE: &str = "loopback";
+
+/// Runs the pods of a namespace. Dropping it stops the servers and removes their pods.
+pub struct Kubelet {
+    stop: CancellationToken,
+    thread: Option<thread::JoinHandle<()>>,
+}
+
+impl Kubelet {
+    /// Starts one, unless the tests run on a node that has a real kubelet.
+    pub fn start_if_needed(namespace: &str, config: ServerConfig) -> Option<Self> {
+        if crate::TIER == Tier::Node {
+            return None;
+        }
+        let (namespace, stop) = (namespace.to_owned(), CancellationToken::new());
+        let stopped = stop.clone();
+        // A runtime of its own, because the test's may be blocked or gone when the pods have to be removed.
+        let thread = thread::spawn(move || {
+            tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
+                let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace, config), namespace };
+                stopped.run_until_cancelled(runner.run()).await;
+                runner.remove_pods().await;
+            });
+        });
+        Some(Self { stop, thread: Some(thread) })
+    }
+}
+
+impl Drop for Kubelet {
+    fn drop(&mut self) {
+        self.stop.cancel();
+        drop(self.thread.take().map(thread::JoinHandle::join));
+    }
+}
+
+struct PodRunner {
+    client: Client,
+    namespace: String,
+    ensemble: LoopbackEnsemble,
+}
+
+struct RunningPod {
+    _server: Server,
+    _readiness_probe: AbortOnDropHandle<()>,
+}
+
+impl PodRunner {
+    fn pods(&self) -> Api<Pod> {
+        Api::namespaced(self.client.clone(), &self.namespace)
+    }
+
+    async fn run(&self) {
+        let mut running = HashMap::new();
+        let mut events = pin!(watcher(self.pods(), watcher::Config::default()).default_backoff());
+        while let Some(event) = events.next().await {
+            match event {
+                Ok(watcher::Event::Delete(pod)) => drop(running.remove(&pod.uid())),
+                Ok(watcher::Event::Apply(pod) | watcher::Event::InitApply(pod)) => {
+                    if pod.metadata.deletion_timestamp.is_some() {
+                        running.remove(&pod.uid());
+                        self.confirm_deletion(&pod).await;
+                    } else if !running.contains_key(&pod.uid()) {
+                        match self.start(&pod).await {
+                            Ok(started) => drop(running.insert(pod.uid(), started)),
+                            Err(error) => eprintln!("could not start pod {}: {error}", pod.name_any()),
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    async fn start(&self, pod: &Pod) -> kube::Result<RunningPod> {
+        let name = pod.name_any();
+        let ordinal = name.rsplit('-').next().and_then(|ordinal| ordinal.parse().ok()).expect("a pod of a StatefulSet");
+        let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"kind": "Node", "name": NODE}});
+        self.pods().create_subresource::<_, Value>("binding", &name, &PostParams::default(), &binding).await?;
+        self.bind_claim(&format!("data-{name}")).await?;
+        let server = self.ensemble.start(ordinal);
+        let probe = report_status(self.pods(), pod.clone(), self.ensemble.address(ordinal));
+        Ok(RunningPod { _server: server, _readiness_probe: AbortOnDropHandle::new(tokio::spawn(probe)) })
+    }
+
+    async fn bind_claim(&self, name: &str) -> kube::Result<()> {
+        let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), &self.namespace);
+        let spec = claims.get(name).await?.spec.unwrap_or_default();
+        let capacity = spec.resources.and_then(|resources| resources.requests);
+        let status = json!({"status": {"phase": "Bound", "accessModes": spec.access_modes, "capacity": capacity}});
+        claims.patch_status(name, &PatchParams::default(), &Patch::Merge(status)).await.map(drop)
+    }
+
+    /// Removes a terminating pod. That fails without harm if it is gone or replaced already.
+    async fn confirm_deletion(&self, pod: &Pod) {
+        let now = DeleteParams::default().grace_period(0).preconditions(Preconditions { uid: pod.uid(), resource_version: None });
+        drop(self.pods().delete(&pod.name_any(), &now).await);
+    }
+
+    /// Removes the pods at once: without a kubelet they would keep their namespace from being deleted.
+    async fn remove_pods(&self) {
+        drop(self.pods().delete_collection(&DeleteParams::default().grace_period(0), &ListParams::default()).await);
+    }
+}
+
+/// Reports a pod as running, and as ready once its client port is open.
+async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
+    let started = now();
+    let container = &pod.spec.as_ref().expect("a pod has a spec").containers[0];
+    let report = async |is_ready: bool| {
+        let ready = if is_ready { "True" } else { "False" };
+        let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "lastTransitionTime": now()});
+        let status = json!({
+            "phase": "Running", "podIP": address, "podIPs": [{"ip": address}], "startTime": started,
+            "conditions": [condition("PodScheduled", "True"), condition("Initialized", "True"), condition("ContainersReady", ready), condition("Ready", ready)],
+            "containerStatuses": [{
+                "name": container.name, "image": container.image, "imageID": "", "restartCount": 0, "started": true, "ready": is_ready,
+                "state": {"running": {"startedAt": started}},
+            }],
+        });
+        let patch = Patch::Merge(json!({"metadata": {"uid": pod.uid()}, "status": status}));
+        if let Err(error) = pods.patch_status(&pod.name_any(), &PatchParams::default(), &patch).await {
+            eprintln!("could not report the status of pod {}: {error}", pod.name_any());
+        }
+    };
+    report(false).await;
+    while TcpStream::connect((address, 2181)).await.is_err() {
+        sleep(Duration::from_millis(100)).await;
+    }
+    report(true).await;
+}
+
+fn now() -> String {
+    jiff::Timestamp::from_second(Clock.now().ms() / 1_000).unwrap().to_string()
+}

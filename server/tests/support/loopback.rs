@@ -1,0 +1,142 @@
+//! Real ZooKeeper servers as plain processes, each on a loopback address of its own.
+
+use std::{
+    fs::{self, File},
+    net::Ipv4Addr,
+    os::unix::process::CommandExt,
+    path::{Path, PathBuf},
+    process::{Child, Command, Stdio},
+};
+
+use super::environment::{kubeconfig, repository};
+
+/// The size of the block of addresses that an ensemble gets.
+const MAX_SERVERS: u8 = 8;
+
+/// An ensemble's configuration as its pods would see it: data in `/data`, files in `/conf`, clients on port 2181.
+pub struct ServerConfig {
+    pub version: String,
+    pub zoo_cfg: String,
+    /// Files beside `zoo.cfg`.
+    pub files: Vec<(&'static str, String)>,
+    pub jvm_flags: Vec<String>,
+}
+
+/// The addresses and folders of the servers `zk-0`, `zk-1`, … of one namespace.
+pub struct LoopbackEnsemble {
+    namespace: String,
+    config: ServerConfig,
+    first_address: Ipv4Addr,
+}
+
+/// A running server. It is killed when dropped.
+pub struct Server(Child);
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}
+
+impl LoopbackEnsemble {
+    pub fn new(namespace: &str, config: ServerConfig) -> Self {
+        Self { namespace: namespace.into(), config, first_address: reserve_addresses() }
+    }
+
+    pub fn address(&self, ordinal: u8) -> Ipv4Addr {
+        assert!(ordinal < MAX_SERVERS, "an ensemble on loopback has at most {MAX_SERVERS} servers");
+        Ipv4Addr::from_bits(self.first_address.to_bits() + u32::from(ordinal))
+    }
+
+    /// Starts a server, on the data that an earlier server of that ordinal left.
+    pub fn start(&self, ordinal: u8) -> Server {
+        let folder = folder(&self.namespace).join(format!("zk-{ordinal}"));
+        self.write_files(&folder, ordinal);
+        let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
+        let child = Command::new(repository("end2end/services/zookeeper.sh"))
+            .args(["run", &self.config.version])
+            .arg(folder.join("conf/zoo.cfg"))
+            .arg(format!("-Djdk.net.hosts.file={}", folder.join("hosts").display()))
+            .args(self.config.jvm_flags.iter().map(|flag| relocate(flag, &folder)))
+            .stdin(Stdio::null())
+            .stdout(log.try_clone().unwrap())
+            .stderr(log)
+            // The shared ensemble outlives the test that started it. `services.sh` stops it by the PID file.
+            .process_group(0)
+            .spawn()
+            .unwrap();
+        fs::write(folder.join("pid"), child.id().to_string()).unwrap();
+        Server(child)
+    }
+
+    fn write_files(&self, folder: &Path, ordinal: u8) {
+        fs::create_dir_all(folder.join("conf")).unwrap();
+        fs::create_dir_all(folder.join("data/log")).unwrap();
+        fs::write(folder.join("data/myid"), (ordinal + 1).to_string()).unwrap();
+        fs::write(folder.join("hosts"), self.hosts()).unwrap();
+        fs::write(folder.join("conf/zoo.cfg"), relocate(&self.zoo_cfg(ordinal), folder)).unwrap();
+        for (name, text) in &self.config.files {
+            fs::write(folder.join("conf").join(name), text).unwrap();
+        }
+    }
+
+    /// Binds every port to the server's own address, where a pod would listen on all of its addresses.
+    fn zoo_cfg(&self, ordinal: u8) -> String {
+        let own = self.address(ordinal);
+        let mut lines = vec![format!("admin.serverAddress={own}")];
+        for line in self.config.zoo_cfg.lines() {
+            let myid = line.strip_prefix("server.").and_then(|rest| rest.split_once('=')?.0.parse::<u8>().ok());
+            lines.push(match myid {
+                Some(myid) => line.replace(';', &format!(";{}:", self.address(myid - 1))),
+                None => line.to_owned(),
+            });
+            if line.starts_with("secureClientPort=") {
+                lines.push(format!("secureClientPortAddress={own}"));
+            }
+        }
+        lines.join("\n") + "\n"
+    }
+
+    /// Lists the names that the cluster's DNS would resolve.
+    fn hosts(&self) -> String {
+        let line = |ordinal| {
+            let name = format!("zk-{ordinal}.zk-headless");
+            format!("{} {name}.{}.svc.cluster.local {name}\n", self.address(ordinal), self.namespace)
+        };
+        (0..MAX_SERVERS).map(line).chain(["127.0.0.1 localhost\n".to_owned()]).collect()
+    }
+}
+
+/// Returns the last lines that each server of a namespace logged.
+pub fn log_tails(namespace: &str) -> String {
+    let mut tails = String::new();
+    for server in fs::read_dir(folder(namespace)).into_iter().flatten().flatten() {
+        let log = fs::read_to_string(server.path().join("log")).unwrap_or_default();
+        let lines: Vec<_> = log.lines().collect();
+        tails += &format!("{}:\n{}\n", server.file_name().display(), lines[lines.len().saturating_sub(30)..].join("\n"));
+    }
+    tails
+}
+
+fn folder(namespace: &str) -> PathBuf {
+    kubeconfig().with_file_name("pods").join(namespace)
+}
+
+/// Points the paths of a container's volumes into a server's folder.
+fn relocate(text: &str, folder: &Path) -> String {
+    let folder = folder.display();
+    text.replace("=/data", &format!("={folder}/data")).replace("=/conf/", &format!("={folder}/conf/"))
+}
+
+/// Picks a block of addresses that no other ensemble of this run has. It is random so that other checkouts are unlikely to use it.
+fn reserve_addresses() -> Ipv4Addr {
+    let reserved = kubeconfig().with_file_name("addresses");
+    fs::create_dir_all(&reserved).unwrap();
+    loop {
+        let first = Ipv4Addr::new(127, rand::random_range(1..=250), rand::random(), rand::random_range(1..=30) * MAX_SERVERS);
+        if File::create_new(reserved.join(first.to_string())).is_ok() {
+            return first;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! The Kubernetes permissions in `deploy/kubernetes/`.
+
+use std::{collections::BTreeSet, path::Path};
+
+use app::model::Permission;
+use k8s_openapi::api::rbac::v1::ClusterRole;
+
+/// What a file's roles give.
+pub fn given(file: &str) -> BTreeSet<Permission> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/kubernetes").join(file);
+    let text = std::fs::read_to_string(path).unwrap();
+    let roles: Vec<ClusterRole> = text.split("\n---\n").map(|one| serde_saphyr::from_str(one).unwrap()).collect();
+    let mut given = BTreeSet::new();
+    for rule in roles.into_iter().flat_map(|role| role.rules.unwrap_or_default()) {
+        for (group, resource) in rule.api_groups.iter().flatten().flat_map(|g| rule.resources.iter().flatten().map(move |r| (g, r))) {
+            let of =
+                |verb: &String| Permission { verb: verb.clone().into(), group: group.clone().into(), resource: resource.clone().into() };
+            given.extend(rule.verbs.iter().map(of));
+        }
+    }
+    given
+}
