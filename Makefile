@@ -1,10 +1,11 @@
 # The commands of this project. Each says what it is doing; all can be interrupted and run again.
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
-.PHONY: help demo demo-down test test-all e2e clients fuzz check fmt lint image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
+TIERS := end2end/tiers
+.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz check fmt lint lint-scripts image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: ## two local clusters with living ensembles, and the panel on http://127.0.0.1:8080
 	@$(LOCAL)/demo.sh up
@@ -12,14 +13,23 @@ demo: ## two local clusters with living ensembles, and the panel on http://127.0
 demo-down: ## takes the demo away again, whole
 	@$(LOCAL)/demo.sh down
 
-test: ## format, lint, units, Postgres, cluster and browser, on nodes of its own
-	@$(LOCAL)/test.sh
+test: ## format, clippy, and all tests that need no kubelet; FILTER=text runs only the tests with that in their name
+	@$(TIERS)/fast.sh $(if $(FILTER),test $(FILTER),all)
 
-test-all: ## the same with the long scenarios: before a release, and after a change to the engine, a driver, the chart or alerts
-	@$(LOCAL)/test.sh all
+test-external: ## the tests against dex, Alertmanager, Prometheus and PgBouncer; takes FILTER; needs root, Debian and Go
+	@$(TIERS)/fast.sh external $(FILTER)
 
-e2e: ## the browser tests against a running demo
-	@$(LOCAL)/e2e.sh
+test-cluster: ## operations on real pods; takes FILTER; needs root, and leaves its node up
+	@$(TIERS)/cluster.sh test $(FILTER)
+
+e2e: ## the browser tests, against the running demo or one of their own that stays up; FILTER="arguments of Playwright"
+	@$(TIERS)/browser.sh test $(FILTER)
+
+test-all: ## everything, in parts; resumes after a failure; PARTS="harm bench" runs only those
+	@$(TIERS)/all.sh $(PARTS)
+
+test-down: ## removes what the tests left up
+	@$(TIERS)/cluster.sh down && $(TIERS)/browser.sh down && end2end/services/services.sh down
 
 clients: ## generates REST clients in Python and TypeScript, and runs a story of each against a running demo
 	@$(LOCAL)/rest.sh clients
@@ -28,14 +38,16 @@ fuzz: ## schemathesis over the whole REST document of a running demo: 5,000 case
 	@$(LOCAL)/rest.sh fuzz "$(or $(CASES),5000)"
 
 check: ## does it compile
-	cargo check --workspace --exclude frontend --all-targets && cargo check -p frontend
+	cargo check --workspace --exclude frontend --exclude menagerie-bindgen --all-targets --test cluster && cargo check -p frontend
 
 fmt: ## formats the Rust code
 	cargo fmt --all
 
-lint: ## clippy for the server's side, then for the page's
-	cargo clippy --workspace --exclude frontend --all-targets -- -D warnings
-	cargo clippy -p frontend -p app --features app/hydrate -- -D warnings
+lint: ## format and clippy, for the server and then for the page
+	@$(TIERS)/fast.sh lint
+
+lint-scripts: ## shellcheck, ruff, mypy, eslint, tsc and actionlint
+	@$(TIERS)/static.sh scripts
 
 image: ## the panel's image alone, as an OCI archive in dist/, without Docker
 	@deploy/package/dist.sh release image

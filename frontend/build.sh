@@ -37,7 +37,7 @@ shrink() {
 }
 
 cd "$REPO"
-cargo build --workspace --exclude frontend --bin menagerie-bindgen
+cargo build -p menagerie-bindgen
 # Its compiler may be another than the one that clippy belongs to.
 RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown "${flags[@]}"
 

@@ -10,6 +10,6 @@ if [ "$profile" = release ]; then
   RUSTFLAGS='' MENAGERIE_PAGE=$SITE/pkg cargo build --release -p menagerie -p menagerie-clients -p saola-stand-in
 else
   # All that the tests build, too: chosen together, cargo unites the same features of dependencies, and builds them once for both.
-  cargo build --workspace --exclude frontend
+  cargo build "${NATIVE_CRATES[@]}"
   "$REPO/frontend/build.sh" dev
 fi

@@ -26,7 +26,7 @@ up() {
     ready_for_page
     step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
   else
-    step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" --workspace --exclude frontend --bin menagerie --bin menagerie-clients
+    step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
   fi
   if [ -z "${KUBECONFIG:-}" ]; then
     joined node

@@ -14,9 +14,12 @@ ALERTMANAGER=$TOOLS/alertmanager
 PYTHON_TOOLS=$TOOLS/python-$(sha256sum <"$REPO/end2end/clients/requirements.txt" | cut -c1-12)
 WASM_RUSTC=$MENAGERIE_CACHE/wasm-rustc # a file that names the compiler for the page
 
-# Cargo builds into the cache too, so that a fresh checkout starts warm. The page is put where `cargo leptos` would put it.
-export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$MENAGERIE_CACHE/target}
-SITE=$CARGO_TARGET_DIR/site
+
+# The same folder as plain `cargo` and editors use. `cargo leptos` empties target/site at every start, so the page has another.
+export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$REPO/target}
+SITE=$CARGO_TARGET_DIR/page
+# The server with the tools for tests. They add no feature to its dependencies, so this selection and plain `cargo` share every build.
+NATIVE_CRATES=(--workspace --exclude frontend --exclude menagerie-bindgen)
 
 # What runs keeps its state in the checkout: one folder a name.
 STATE=$REPO/.local

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # sqlx.sh write|check [CARGO COMMAND...]: the answers of Postgres that checked queries are compiled against offline (.sqlx), made anew from the migrations in a
-# throw-away Postgres. `check` fails where the committed ones differ. They are written by whatever compiles the server: clippy, unless another command is
+# throw-away Postgres. `check` fails where the committed ones differ. They are written by whatever compiles the server: `cargo check`, unless another command is
 # named. sqlx-cli is not needed for it.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -8,6 +8,7 @@ verb=${1:?write or check}
 fresh=$(mktemp -d)
 trap 'rm -rf "$fresh"; "$LOCAL/postgres.sh" down sqlx' EXIT
 "$LOCAL/postgres.sh" up sqlx
+PATH=$PATH:$BIN
 server=$("$LOCAL/postgres.sh" url sqlx)
 url=$("$LOCAL/postgres.sh" url sqlx sqlx)
 
@@ -23,8 +24,8 @@ for root in "${roots[@]}"; do
   now+=("$(stat -c %y "$root")")
 done
 command=("${@:2}") failed=0
-((${#command[@]})) || command=(clippy --all-targets)
-SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo "${command[@]}" --workspace --exclude frontend || failed=1
+((${#command[@]})) || command=(check --lib)
+SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo "${command[@]}" "${NATIVE_CRATES[@]}" || failed=1
 for i in "${!roots[@]}"; do
   # Unless somebody has edited it meanwhile.
   [ "$(stat -c %y "${roots[$i]}")" != "${now[$i]}" ] || touch -d "${was[$i]}" "${roots[$i]}"

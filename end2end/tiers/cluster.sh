@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | audit [FILTER] | down: tests on real pods (server/tests/cluster). Needs root.
+#
+# The node stays up for the next run, until `down`. Only `lone` removes its own.
+set -euo pipefail
+# shellcheck source=end2end/tiers/lib.sh
+. "$(dirname "$0")/lib.sh"
+STAND_IN=$REPO/end2end/stand-in/saola.sh
+
+install() {
+  toolchains_of_node
+  timed "Debian packages of a node" "$LOCAL/packages.sh" node
+  timed "Kubernetes, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
+  timed "Images" "$LOCAL/images.sh"
+  timed "pravega operator" "$LOCAL/operators.sh"
+  timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl
+  timed "Build the cluster tests" cargo build "${NATIVE_CRATES[@]}" --bins --test cluster
+}
+
+# use_node NAME INDEX: starts a node with pravega's operator, and a Postgres, unless they run.
+use_node() {
+  timed "Node $1" "$LOCAL/node.sh" up "$1" "$2"
+  timed "Postgres $1" "$LOCAL/postgres.sh" up "$1"
+  export MENAGERIE_TEST_NODE=$1 MENAGERIE_TEST_KUBECONFIG DATABASE_URL
+  MENAGERIE_TEST_KUBECONFIG=$("$LOCAL/node.sh" kubeconfig "$1")
+  DATABASE_URL=$("$LOCAL/postgres.sh" url "$1")
+  if [ ! -f "$STATE/nodes/$1/has-operators" ]; then
+    timed "pravega operator on $1" "$LOCAL/operators/pravega.sh" up "$1"
+    if [ "$1" = test ]; then other_operators; fi
+    touch "$STATE/nodes/$1/has-operators"
+  fi
+}
+
+other_operators() {
+  timed "Stackable's kind" "$LOCAL/operators/stackable.sh" kind test
+  "$STAND_IN" down test
+  timed "Stand-in for OpenSaola" "$STAND_IN" up test
+  # It watches only its own namespace: pravega's operator runs every ensemble here.
+  timed "Its MiddlewareOperator" "$STAND_IN" operator test middleware-operator zk-operator middleware-operator
+}
+
+# remove_node NAME
+remove_node() {
+  "$STAND_IN" down "$1"
+  "$LOCAL/node.sh" down "$1"
+  "$LOCAL/postgres.sh" down "$1"
+}
+
+# run TITLE NEXTEST_ARGUMENT...
+run() { timed "$1" nextest --profile cluster --test cluster "${@:2}"; }
+
+# on_shared_node TITLE NEXTEST_ARGUMENT...
+on_shared_node() {
+  install
+  use_node test "$FIRST_NODE_INDEX"
+  # Named after the node's start, so that a later node doesn't overwrite them.
+  clean_up() { save_audit_logs "node-$(stat -c %Y "$STATE/nodes/test/index")" "$STATE/nodes/test/log"; }
+  run "$@"
+}
+
+lone() {
+  install
+  clean_up() { remove_node lone; }
+  use_node lone $((FIRST_NODE_INDEX + 3))
+  run "A missing operator, a lost node" --run-ignored only -E 'test(/^lone::operation_/)'
+  run "Faults and their alerts" --run-ignored only -E 'test(/^lone::/) - test(/^lone::operation_/)' --no-capture
+}
+
+# audit [FILTER]: judges the saved audit logs. These tests connect to nothing, and look for the logs beside the kubeconfig.
+audit() {
+  export MENAGERIE_TEST_KUBECONFIG=$AUDIT_LOGS/../kubeconfig DATABASE_URL=none
+  run "Kubernetes permissions that were used" --run-ignored only -E 'test(/^api_audit::/)' --no-capture "$@"
+}
+
+case ${1:-} in
+  test) on_shared_node "Cluster tests" "${@:2}" ;;
+  smoke) on_shared_node "Create, scale, restart, delete" -E 'test(/^smoke::/)' ;;
+  exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
+  lone | audit) "$@" ;;
+  down) remove_node test && remove_node lone ;;
+  *) sed -n 2p "$0" >&2; exit 2 ;;
+esac

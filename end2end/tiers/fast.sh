@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# fast.sh all | lint | test FILTER... | external [FILTER...]: the checks that need no kubelet.
+#
+# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide.
+set -euo pipefail
+# shellcheck source=end2end/tiers/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+lint() {
+  timed "Format" cargo fmt --all --check
+  timed "Clippy: server, tests and tools" cargo clippy "${NATIVE_CRATES[@]}" --all-targets --test cluster -- -D warnings
+  # The page and the server need opposite features of `app`, so they are never compiled together.
+  timed "Clippy: page" cargo clippy -p frontend -p app -- -D warnings
+}
+
+set_up() { timed "Programs" "$SERVICES/services.sh" install cargo-nextest; }
+
+# integration_tests NAME TITLE NEXTEST_ARGUMENT...: on fresh services, whose audit logs are saved under NAME.
+integration_tests() {
+  clean_up() { "$SERVICES/services.sh" down; }
+  clean_up
+  exec 7>"$STATE/services.lock"
+  flock --shared 7
+  timed "Start Postgres and the control plane" start_services
+  timed "$2" nextest --profile integration "${@:3}"
+  save_audit_logs "$1" "$STATE/services/log"
+}
+start_services() { "$SERVICES/services.sh" up 7>&- >/dev/null; }
+
+all() {
+  set_up
+  lint
+  timed "Build" cargo test "${NATIVE_CRATES[@]}" --no-run
+  timed "Unit tests" nextest "${NATIVE_CRATES[@]}" --lib --bins
+  integration_tests fast "Integration tests" --test it
+}
+
+filtered() {
+  set_up
+  timed "Tests" nextest --profile integration "${NATIVE_CRATES[@]}" "$@"
+}
+
+external() {
+  set_up
+  timed "Prometheus, Mailpit, PgBouncer" "$SERVICES/programs.sh" prometheus mailpit pgbouncer
+  timed "dex" "$LOCAL/binaries.sh" dex
+  timed "Alertmanager" "$LOCAL/binaries.sh" alertmanager
+  ln -sfn "$NODE_BIN/dex-$DEX_VERSION" "$BIN/dex"
+  ln -sfn "$SERVICES/alertmanager.sh" "$BIN/alertmanager"
+  export ALERTMANAGER
+  integration_tests external "Tests against external programs" --test it --run-ignored only -E 'test(/^external::/)' "$@"
+}
+
+case ${1:-} in
+  all | lint | external) "$@" ;;
+  test) filtered "${@:2}" ;;
+  *) sed -n 2p "$0" >&2; exit 2 ;;
+esac

@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# static.sh all | scripts: the static checks beside clippy. `scripts` lints shell, Python, TypeScript and workflows; `all` adds dependencies and queries.
+set -euo pipefail
+# shellcheck source=end2end/tiers/lib.sh
+. "$(dirname "$0")/lib.sh"
+PATH=$BIN:$REPO/end2end/node_modules/.bin:$PATH
+
+# checked_files PATTERN...: lists the files that match, committed or not, without those in unchecked.txt.
+checked_files() {
+  git ls-files --cached --others --exclude-standard -- "$@" | grep -vxFf "$TIERS/unchecked.txt" | while read -r file; do
+    if [ -f "$file" ]; then echo "$file"; fi
+  done || true
+}
+
+# check TITLE PATTERNS COMMAND...: runs the command on the checked files that match the space-separated patterns.
+check() {
+  local patterns files
+  read -ra patterns <<<"$2"
+  mapfile -t files < <(checked_files "${patterns[@]}")
+  if ((${#files[@]})); then timed "$1 (${#files[@]} files)" "${@:3}" "${files[@]}"; else echo "$1: no files to check"; fi
+}
+
+scripts() {
+  timed "Linters" "$SERVICES/programs.sh" shellcheck ruff mypy actionlint
+  timed "npm packages" "$LOCAL/tools.sh" npm
+  check shellcheck '*.sh .ci/run' shellcheck --external-sources
+  check actionlint '.github/workflows/*.yml' actionlint
+  check ruff '*.py' ruff check --no-cache
+  check eslint '*.ts *.mjs' eslint --config end2end/eslint.config.mjs --max-warnings 0
+  # Types are checked in source only, not in tests.
+  check mypy '*.py :!*/tests/*' mypy --strict --cache-dir /dev/null
+  check tsc '*.ts :!*/tests/*' tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler --typeRoots end2end/node_modules/@types
+}
+
+all() {
+  scripts
+  timed "Licences, sources and bans" "$LOCAL/deny.sh"
+  timed "Clippy: wasm splitter" cargo clippy -p menagerie-bindgen -- -D warnings
+  timed "Offline query data" "$LOCAL/sqlx.sh" check
+}
+
+case ${1:-} in
+  all | scripts) "$1" ;;
+  *) sed -n 2p "$0" >&2; exit 2 ;;
+esac
