@@ -38,7 +38,7 @@ fuzz: ## schemathesis over the whole REST document of a running demo: 5,000 case
 	@$(LOCAL)/rest.sh fuzz "$(or $(CASES),5000)"
 
 check: ## does it compile
-	cargo check --workspace --exclude frontend --exclude menagerie-bindgen --all-targets --test cluster && cargo check -p frontend
+	cargo check --workspace --exclude frontend --exclude menagerie-bindgen --all-targets && cargo check -p frontend
 
 fmt: ## formats the Rust code
 	cargo fmt --all

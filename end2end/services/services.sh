@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# services.sh install [PROGRAM...] | up | down | older-apiserver: Postgres and a Kubernetes control plane as plain processes on loopback, without root.
+# services.sh install|up [PROGRAM...] | down | older-apiserver: Postgres and a Kubernetes control plane as plain processes on loopback, without root.
 #
 # The integration tests run `up` themselves, so they work under cargo, nextest or an editor. Each test process holds a shared lock on
 # .local/services.lock. A supervisor stops everything, including ZooKeeper servers that tests left, once the lock has been free for a while.
@@ -30,7 +30,7 @@ install() {
 
 APISERVER=(
   kube-apiserver "--etcd-servers=http://$ip:2379" "--cert-dir=$RUN/pki/api" "--bind-address=$ip" "--advertise-address=$ip" "--external-hostname=$ip"
-  --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/16 --authorization-mode=RBAC "--token-auth-file=$RUN/pki/tokens.csv"
+  --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/16 --disable-admission-plugins=TaintNodesByCondition --authorization-mode=RBAC "--token-auth-file=$RUN/pki/tokens.csv"
   "--service-account-key-file=$RUN/pki/sa.key" "--service-account-signing-key-file=$RUN/pki/sa.key"
   --service-account-issuer=https://kubernetes.default.svc "--audit-policy-file=$RUN/etc/audit.yaml"
 )
@@ -60,7 +60,7 @@ is_up() { runs supervisor && runs apiserver; }
 
 up() {
   if is_up; then return; fi
-  install
+  install "$@"
   down
   mkdir -p "$RUN"
   trap 'tail -n 20 "$RUN"/*.log >&2; down' EXIT
@@ -79,7 +79,7 @@ stop_services() {
     if grep -qsaF "${record%/pid}/" "/proc/$pid/cmdline"; then kill -KILL "$pid" || true; fi
   done
   # Nothing here is worth a graceful shutdown, which takes the API server up to a minute.
-  for record in controllers apiserver etcd; do
+  for record in controllers older-apiserver apiserver etcd; do
     if runs "$record"; then kill -KILL "$(cut -d ' ' -f 1 "$RUN/$record.pid")" || true; fi
   done
   "$LOCAL/postgres.sh" down services
@@ -117,6 +117,9 @@ case ${1:-} in
     ;;
   supervise) supervise ;;
   # A second API server that can't stream the first list of a watch, like those of Kubernetes 1.33 and older.
-  older-apiserver) exec "${APISERVER[@]}" --secure-port=6444 --feature-gates=WatchList=false "--audit-log-path=$RUN/log/audit-older.jsonl" ;;
+  older-apiserver)
+    echo "$$ $(start_time $$)" >"$RUN/older-apiserver.pid"
+    exec "${APISERVER[@]}" --secure-port=6444 --feature-gates=WatchList=false "--audit-log-path=$RUN/log/audit-older.jsonl"
+    ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

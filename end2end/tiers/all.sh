@@ -17,7 +17,7 @@ packages() {
   "$REPO/deploy/package/dist.sh" dev
   (cd dist && sha256sum --check --quiet SHA256SUMS && tar -xzf menagerie-*-linux-*.tar.gz -C "$folder" && dpkg-deb -x menagerie_*.deb "$folder")
   "$folder/usr/bin/menagerie" --version
-  "$folder"/menagerie-*/menagerie completion bash | bash
+  env "$folder"/menagerie-*/menagerie completion bash | bash
   rm -r "$folder"
 }
 

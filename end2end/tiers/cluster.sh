@@ -60,6 +60,7 @@ on_shared_node() {
 
 lone() {
   install
+  # shellcheck disable=SC2329 # lib.sh calls it at the exit.
   clean_up() { remove_node lone; }
   use_node lone $((FIRST_NODE_INDEX + 3))
   run "A missing operator, a lost node" --run-ignored only -E 'test(/^lone::operation_/)'

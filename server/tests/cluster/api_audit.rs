@@ -1,10 +1,8 @@
 //! What the server asked of Kubernetes in all other tests, by the API servers' audit logs.
 
-use std::{collections::BTreeSet, path::Path};
+use std::collections::BTreeSet;
 
-use app::model::{Permission, action::ActionKind, driver::DriverKind, plan::RestartBy};
-use k8s_openapi::api::rbac::v1::ClusterRole;
-use server::cluster::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
+use app::model::Permission;
 
 use crate::support::asked::Asked;
 use crate::support::roles::given;

@@ -1,11 +1,7 @@
 //! Our own bundle on a real node: it serves, it can be written again, its members join and leave by reconfig, and a lost volume is filled.
 
 use app::model::create::CreateSpec;
-use k8s_openapi::api::core::v1::Namespace;
-use kube::{
-    Api,
-    api::{Patch, PatchParams},
-};
+use kube::api::{Patch, PatchParams};
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 use server::{

@@ -1,16 +1,14 @@
 //! The super-user's credential of an ensemble that Menagerie created.
 
-use serde_json::{Value, json};
-use zookeeper_client::{Acls, CreateMode};
+use serde_json::json;
 
 use crate::support::credentials::{add, guarded, read};
 use crate::support::{
-    ensemble::{Shape, TestEnsemble},
+    ensemble::TestEnsemble,
     made::create,
-    members::{Members, connector},
-    operations::{serves, succeeded},
-    panel::{TestPanel, config, known, signed_in, test_cluster},
-    people::{Program, program},
+    operations::succeeded,
+    panel::{TestPanel, config, test_cluster},
+    people::program,
     postgres::TestDatabase,
 };
 

@@ -1,27 +1,19 @@
 //! Operations with Kubernetes permissions in one namespace only.
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, Permission,
-        action::ActionKind,
-        create::{CreateFault, CreateForm, Field, FieldFault},
-        driver::DriverKind,
-        plan::{Guard, GuardFact, Intent, Plan},
-    },
+use app::model::{
+    EnsembleName,
+    create::{CreateFault, CreateForm, Field, FieldFault},
+    plan::Intent,
 };
-use server::config::{ClusterConfig, Route};
+use server::config::ClusterConfig;
 
 use crate::support::{
-    asked::Asked,
     ensemble::TestEnsemble,
-    identity::{Identity, changed_kubeconfig},
-    kube::{Site, panel_kubeconfig, watched},
+    identity::{Identity, directly},
     made::{create, form},
-    operations::{admin, ask, ended, serves, succeeded, until},
+    operations::{admin, ask, ended, serves, succeeded},
     panel::{TestPanel, config, test_cluster},
     postgres::TestDatabase,
-    process::{OlderApiServer, over_port_6444},
 };
 
 #[tokio::test(flavor = "multi_thread")]

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::support::{
     ensemble::TestEnsemble,
-    installed::{Forwarded, PANEL, POSTGRES, VERSIONS, helm, import_images, kubectl, said, tried},
+    installed::{Forwarded, PANEL, POSTGRES, VERSIONS, helm, import_images, kubectl, said},
     node,
     operations::until,
     panel::{PASSWORD, test_cluster},

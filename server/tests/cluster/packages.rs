@@ -20,8 +20,7 @@ use crate::support::{
     operations::{admin, until},
     packages::{Files, act, annotate, collect, example, multipart, platform, publish_unchecked, tar_gz},
     panel::{TestPanel, config, signed_in, test_cluster},
-    people::{Program, program, somebody, told},
-    postgres::TestDatabase,
+    people::{Program, program, told},
 };
 
 /// For so long the platform is given to look at a Secret that changed; it does within half a second.

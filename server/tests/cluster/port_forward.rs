@@ -2,20 +2,15 @@
 
 use std::{fs, sync::Arc, time::Duration};
 
-use app::model::{live::Moved, znode::ZnodePath};
 use serde_json::json;
-use server::{
-    config::{BackupConfig, ClusterConfig, Route},
-    zk::znodes::Watches,
-};
+use server::config::{BackupConfig, ClusterConfig, Route};
 use tokio::time::sleep;
-use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::reader::{Reader, name_of};
 use crate::support::{
     api_wire::wired_kubeconfig,
     ensemble::TestEnsemble,
-    member_wire::{Mode, Wire},
+    member_wire::Mode,
     members::{Members, connector},
     operations::{serves, until},
     panel::{TestPanel, config, test_cluster},

@@ -6,8 +6,7 @@ use serde_json::{Value, json};
 
 use crate::support::{
     ensemble::TestEnsemble,
-    members::Members,
-    panel::{TestPanel, config, signed_in, test_cluster},
+    panel::{TestPanel, config, test_cluster},
     people::{Program, program, told},
     postgres::TestDatabase,
 };

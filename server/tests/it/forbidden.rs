@@ -10,12 +10,12 @@ use app::{
         plan::{Guard, GuardFact, Intent, Plan},
     },
 };
-use server::config::{ClusterConfig, Route};
+use server::config::Route;
 
 use crate::support::{
     asked::Asked,
     ensemble::TestEnsemble,
-    identity::{Identity, changed_kubeconfig},
+    identity::{Identity, changed_kubeconfig, directly},
     kube::{Site, panel_kubeconfig, watched},
     made::form,
     operations::{admin, serves, until},
@@ -30,12 +30,6 @@ fn lacks(plan: &Plan) -> Vec<String> {
         Some(GuardFact::PanelMayNot { missing, .. }) => missing.iter().map(Permission::to_string).collect(),
         _ => vec![],
     }
-}
-
-/// Members are asked at their addresses only: pods of other tests that just start have no route yet, and the way through the API server is not this
-/// reader's.
-fn directly(reader: &Identity) -> ClusterConfig {
-    ClusterConfig { route: Route::Direct, ..reader.cluster() }
 }
 
 async fn page(panel: &TestPanel, path: &str, language: &str) -> String {

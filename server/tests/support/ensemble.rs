@@ -18,8 +18,8 @@ use server::config::ClusterConfig;
 use super::{
     environment::{Tier, cluster_client},
     kubelet::Kubelet,
-    loopback::{self, ServerConfig},
-    node,
+    loopback, node,
+    operations::until,
     panel::test_cluster,
 };
 
@@ -62,11 +62,21 @@ pub async fn kubernetes(cluster: &ClusterConfig) -> Client {
 impl TestEnsemble {
     /// An empty namespace.
     pub async fn nowhere(cluster: &ClusterConfig) -> Self {
+        Self::in_namespace(&format!("it-{}", &uuid::Uuid::new_v4().simple().to_string()[..12]), cluster).await
+    }
+
+    /// Creates the namespace. One of that name from an earlier run may still be terminating.
+    async fn in_namespace(namespace: &str, cluster: &ClusterConfig) -> Self {
         let client = kubernetes(cluster).await;
-        let namespace = format!("it-{}", &uuid::Uuid::new_v4().simple().to_string()[..12]);
-        let object: Namespace = object(json!({"metadata": {"name": namespace}}));
-        Api::<Namespace>::all(client.clone()).create(&PostParams::default(), &object).await.expect("a namespace");
-        Self { client, namespace, kubelet: None }
+        let namespaces = Api::<Namespace>::all(client.clone());
+        until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("an answer").is_none()).await;
+        namespaces.create(&PostParams::default(), &object(json!({"metadata": {"name": namespace}}))).await.expect("a namespace");
+        Self { client, namespace: namespace.into(), kubelet: None }
+    }
+
+    /// The same as [`Self::plain`], in a namespace of that name.
+    pub async fn plain_in(namespace: &str, cluster: &ClusterConfig, members: u16) -> Self {
+        Self::in_namespace(namespace, cluster).await.add_ensemble(members, &Shape::default()).await
     }
 
     /// Members that were told of each other at start, without `reconfig`.
@@ -76,7 +86,10 @@ impl TestEnsemble {
 
     /// The same, with peculiarities.
     pub async fn shaped(cluster: &ClusterConfig, members: u16, shape: &Shape) -> Self {
-        let mut this = Self::nowhere(cluster).await;
+        Self::nowhere(cluster).await.add_ensemble(members, shape).await
+    }
+
+    async fn add_ensemble(mut self, members: u16, shape: &Shape) -> Self {
         let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": NAME});
         let meta = |name: &str| json!({"name": name, "labels": labels});
         let settings = zoo_cfg(members, shape.secure_port) + shape.zoo_cfg;
@@ -84,37 +97,35 @@ impl TestEnsemble {
         for (name, text) in &shape.files {
             files[name] = json!(text);
         }
-        this.create::<ConfigMap>(json!({"metadata": meta("zk-config"), "data": files})).await;
+        self.create::<ConfigMap>(json!({"metadata": meta("zk-config"), "data": files})).await;
         let ports = json!([{"name": "client", "port": 2181}, {"name": "follower", "port": 2888}, {"name": "election", "port": 3888}]);
         let headless = json!({"clusterIP": "None", "publishNotReadyAddresses": true, "selector": labels, "ports": ports});
-        this.create::<Service>(json!({"metadata": meta("zk-headless"), "spec": headless})).await;
+        self.create::<Service>(json!({"metadata": meta("zk-headless"), "spec": headless})).await;
         let clients = json!({"selector": labels, "ports": [{"name": "client", "port": 2181}]});
-        this.create::<Service>(json!({"metadata": meta("zk-client"), "spec": clients})).await;
+        self.create::<Service>(json!({"metadata": meta("zk-client"), "spec": clients})).await;
         if shape.budget {
             let spec = json!({"maxUnavailable": 1, "selector": {"matchLabels": labels}});
-            this.create::<PodDisruptionBudget>(json!({"metadata": meta("zk-budget"), "spec": spec})).await;
+            self.create::<PodDisruptionBudget>(json!({"metadata": meta("zk-budget"), "spec": spec})).await;
         }
         let mut set = stateful_set(&labels, members);
         let pod = &mut set["template"]["spec"];
         pod["terminationGracePeriodSeconds"] = json!(shape.ends_after_s + 10);
+        pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").extend(loopback::data_mount(&self.namespace));
         if let Some(port) = shape.secure_port.filter(|port| *port != CLIENT_PORT) {
             let port = json!({"name": "secure-client", "containerPort": port});
             pod["containers"][0]["ports"].as_array_mut().expect("ports").push(port);
         }
-        let jaas_flag = (!shape.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned());
-        if let Some(flag) = &jaas_flag {
-            let flags = json!({"name": "SERVER_JVMFLAGS", "value": flag});
+        if !shape.jaas.is_empty() {
+            let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});
             pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
         }
         if shape.ends_after_s > 0 {
             let wait = ["sleep".to_owned(), shape.ends_after_s.to_string()];
             pod["containers"][0]["lifecycle"] = json!({"preStop": {"exec": {"command": wait}}});
         }
-        this.create::<StatefulSet>(json!({"metadata": meta(NAME), "spec": set})).await;
-        let files = shape.files.iter().cloned().chain([("jaas.conf", shape.jaas.to_owned())]).collect();
-        let config = ServerConfig { version: "3.9.4".into(), zoo_cfg: settings, files, jvm_flags: jaas_flag.into_iter().collect() };
-        this.kubelet = Kubelet::start_if_needed(&this.namespace, config);
-        this
+        self.create::<StatefulSet>(json!({"metadata": meta(NAME), "spec": set})).await;
+        self.kubelet = Kubelet::start_if_needed(&self.namespace, None);
+        self
     }
 
     /// The cluster of a panel that looks after this namespace alone: whatever other tests have there costs it nothing.

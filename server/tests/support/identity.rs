@@ -12,7 +12,7 @@ use kube::{
 };
 use secrecy::SecretString;
 use serde_json::{Value, json};
-use server::config::ClusterConfig;
+use server::config::{ClusterConfig, Route};
 use tempfile::NamedTempFile;
 
 use super::{kube::panel_kubeconfig, panel::test_cluster};
@@ -107,4 +107,10 @@ impl Identity {
             "subjects": [{"kind": "ServiceAccount", "name": NAME, "namespace": self.namespace}],
         })
     }
+}
+
+/// Members are asked at their addresses only: pods of other tests that just start have no route yet, and the way through the API server is not this
+/// reader's.
+pub fn directly(reader: &Identity) -> ClusterConfig {
+    ClusterConfig { route: Route::Direct, ..reader.cluster() }
 }

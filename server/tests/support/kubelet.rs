@@ -3,12 +3,18 @@
 //! The real StatefulSet controller creates the pods. This binds each one, runs its server as a process and reports its status. It doesn't
 //! read the pod's command, and offers no logs, `exec` or port-forward: tests of those belong in `tests/cluster`.
 
-use std::{collections::HashMap, net::Ipv4Addr, pin::pin, thread, time::Duration};
+use std::{
+    collections::{BTreeMap, HashMap},
+    net::Ipv4Addr,
+    pin::pin,
+    thread,
+    time::Duration,
+};
 
 use futures::StreamExt;
-use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Pod};
+use k8s_openapi::api::core::v1::{ConfigMap, Event, PersistentVolumeClaim, Pod};
 use kube::{
-    Api, Client, ResourceExt,
+    Api, Client, Resource, ResourceExt,
     api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions},
     runtime::{WatchStreamExt, watcher},
 };
@@ -34,7 +40,9 @@ pub struct Kubelet {
 
 impl Kubelet {
     /// Starts one, unless the tests run on a node that has a real kubelet.
-    pub fn start_if_needed(namespace: &str, config: ServerConfig) -> Option<Self> {
+    ///
+    /// Servers get the files of their pod's ConfigMap. `zoo_cfg` is for pods without one, whose image would write that file.
+    pub fn start_if_needed(namespace: &str, zoo_cfg: Option<String>) -> Option<Self> {
         if crate::TIER == Tier::Node {
             return None;
         }
@@ -43,7 +51,7 @@ impl Kubelet {
         // A runtime of its own, because the test's may be blocked or gone when the pods have to be removed.
         let thread = thread::spawn(move || {
             tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
-                let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace, config), namespace };
+                let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace), namespace, zoo_cfg };
                 stopped.run_until_cancelled(runner.run()).await;
                 runner.remove_pods().await;
             });
@@ -63,6 +71,7 @@ struct PodRunner {
     client: Client,
     namespace: String,
     ensemble: LoopbackEnsemble,
+    zoo_cfg: Option<String>,
 }
 
 struct RunningPod {
@@ -83,7 +92,9 @@ impl PodRunner {
                 Ok(watcher::Event::Delete(pod)) => drop(running.remove(&pod.uid())),
                 Ok(watcher::Event::Apply(pod) | watcher::Event::InitApply(pod)) => {
                     if pod.metadata.deletion_timestamp.is_some() {
-                        running.remove(&pod.uid());
+                        if running.remove(&pod.uid()).is_some() {
+                            self.report_killing(&pod).await;
+                        }
                         self.confirm_deletion(&pod).await;
                     } else if !running.contains_key(&pod.uid()) {
                         match self.start(&pod).await {
@@ -103,9 +114,22 @@ impl PodRunner {
         let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"kind": "Node", "name": NODE}});
         self.pods().create_subresource::<_, Value>("binding", &name, &PostParams::default(), &binding).await?;
         self.bind_claim(&format!("data-{name}")).await?;
-        let server = self.ensemble.start(ordinal);
+        let server = self.ensemble.start(ordinal, &self.server_config(pod).await?);
         let probe = report_status(self.pods(), pod.clone(), self.ensemble.address(ordinal));
         Ok(RunningPod { _server: server, _readiness_probe: AbortOnDropHandle::new(tokio::spawn(probe)) })
+    }
+
+    async fn server_config(&self, pod: &Pod) -> kube::Result<ServerConfig> {
+        let spec = pod.spec.clone().unwrap_or_default();
+        let mut files = BTreeMap::from_iter(self.zoo_cfg.clone().map(|text| ("zoo.cfg".to_owned(), text)));
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &self.namespace);
+        for source in spec.volumes.into_iter().flatten().filter_map(|volume| volume.config_map) {
+            files.extend(maps.get(&source.name).await?.data.unwrap_or_default());
+        }
+        let container = &spec.containers[0];
+        let (_, version) = container.image.as_deref().and_then(|image| image.rsplit_once(':')).expect("an image with a tag");
+        let flags = container.env.iter().flatten().filter(|variable| variable.name == "SERVER_JVMFLAGS");
+        Ok(ServerConfig { version: version.into(), files, jvm_flags: flags.filter_map(|variable| variable.value.clone()).collect() })
     }
 
     async fn bind_claim(&self, name: &str) -> kube::Result<()> {
@@ -114,6 +138,18 @@ impl PodRunner {
         let capacity = spec.resources.and_then(|resources| resources.requests);
         let status = json!({"status": {"phase": "Bound", "accessModes": spec.access_modes, "capacity": capacity}});
         claims.patch_status(name, &PatchParams::default(), &Patch::Merge(status)).await.map(drop)
+    }
+
+    /// Records the event that a kubelet records when it stops a container.
+    async fn report_killing(&self, pod: &Pod) {
+        let event = json!({
+            "metadata": {"generateName": format!("{}.", pod.name_any())}, "involvedObject": pod.object_ref(&()), "source": {"component": "kubelet"},
+            "type": "Normal", "reason": "Killing", "message": "Stopping container zookeeper", "count": 1, "firstTimestamp": now(), "lastTimestamp": now(),
+        });
+        let events: Api<Event> = Api::namespaced(self.client.clone(), &self.namespace);
+        if let Err(error) = events.create(&PostParams::default(), &serde_json::from_value(event).unwrap()).await {
+            eprintln!("could not record that pod {} stops: {error}", pod.name_any());
+        }
     }
 
     /// Removes a terminating pod. That fails without harm if it is gone or replaced already.
@@ -136,7 +172,7 @@ async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
         let ready = if is_ready { "True" } else { "False" };
         let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "lastTransitionTime": now()});
         let status = json!({
-            "phase": "Running", "podIP": address, "podIPs": [{"ip": address}], "startTime": started,
+            "phase": "Running", "hostIP": "127.0.0.1", "podIP": address, "podIPs": [{"ip": address}], "startTime": started,
             "conditions": [condition("PodScheduled", "True"), condition("Initialized", "True"), condition("ContainersReady", ready), condition("Ready", ready)],
             "containerStatuses": [{
                 "name": container.name, "image": container.image, "imageID": "", "restartCount": 0, "started": true, "ready": is_ready,

@@ -1,6 +1,7 @@
 //! Real ZooKeeper servers as plain processes, each on a loopback address of its own.
 
 use std::{
+    collections::BTreeMap,
     fs::{self, File},
     net::Ipv4Addr,
     os::unix::process::CommandExt,
@@ -8,24 +9,24 @@ use std::{
     process::{Child, Command, Stdio},
 };
 
-use super::environment::{kubeconfig, repository};
+use serde_json::{Value, json};
+
+use super::environment::{Tier, kubeconfig, repository};
 
 /// The size of the block of addresses that an ensemble gets.
 const MAX_SERVERS: u8 = 8;
 
-/// An ensemble's configuration as its pods would see it: data in `/data`, files in `/conf`, clients on port 2181.
+/// A server's configuration as its pod would see it: data in `/data`, files in `/conf`, clients on port 2181.
 pub struct ServerConfig {
     pub version: String,
-    pub zoo_cfg: String,
-    /// Files beside `zoo.cfg`.
-    pub files: Vec<(&'static str, String)>,
+    /// `zoo.cfg` and the files beside it, by name.
+    pub files: BTreeMap<String, String>,
     pub jvm_flags: Vec<String>,
 }
 
 /// The addresses and folders of the servers `zk-0`, `zk-1`, … of one namespace.
 pub struct LoopbackEnsemble {
     namespace: String,
-    config: ServerConfig,
     first_address: Ipv4Addr,
 }
 
@@ -40,8 +41,8 @@ impl Drop for Server {
 }
 
 impl LoopbackEnsemble {
-    pub fn new(namespace: &str, config: ServerConfig) -> Self {
-        Self { namespace: namespace.into(), config, first_address: reserve_addresses() }
+    pub fn new(namespace: &str) -> Self {
+        Self { namespace: namespace.into(), first_address: reserve_addresses() }
     }
 
     pub fn address(&self, ordinal: u8) -> Ipv4Addr {
@@ -50,15 +51,15 @@ impl LoopbackEnsemble {
     }
 
     /// Starts a server, on the data that an earlier server of that ordinal left.
-    pub fn start(&self, ordinal: u8) -> Server {
+    pub fn start(&self, ordinal: u8, config: &ServerConfig) -> Server {
         let folder = folder(&self.namespace).join(format!("zk-{ordinal}"));
-        self.write_files(&folder, ordinal);
+        self.write_files(&folder, ordinal, config);
         let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
         let child = Command::new(repository("end2end/services/zookeeper.sh"))
-            .args(["run", &self.config.version])
+            .args(["run", &config.version])
             .arg(folder.join("conf/zoo.cfg"))
             .arg(format!("-Djdk.net.hosts.file={}", folder.join("hosts").display()))
-            .args(self.config.jvm_flags.iter().map(|flag| relocate(flag, &folder)))
+            .args(config.jvm_flags.iter().map(|flag| relocate(flag, &folder)))
             .stdin(Stdio::null())
             .stdout(log.try_clone().unwrap())
             .stderr(log)
@@ -70,22 +71,22 @@ impl LoopbackEnsemble {
         Server(child)
     }
 
-    fn write_files(&self, folder: &Path, ordinal: u8) {
+    fn write_files(&self, folder: &Path, ordinal: u8, config: &ServerConfig) {
         fs::create_dir_all(folder.join("conf")).unwrap();
         fs::create_dir_all(folder.join("data/log")).unwrap();
         fs::write(folder.join("data/myid"), (ordinal + 1).to_string()).unwrap();
         fs::write(folder.join("hosts"), self.hosts()).unwrap();
-        fs::write(folder.join("conf/zoo.cfg"), relocate(&self.zoo_cfg(ordinal), folder)).unwrap();
-        for (name, text) in &self.config.files {
+        for (name, text) in &config.files {
             fs::write(folder.join("conf").join(name), text).unwrap();
         }
+        fs::write(folder.join("conf/zoo.cfg"), relocate(&self.zoo_cfg(ordinal, &config.files["zoo.cfg"]), folder)).unwrap();
     }
 
     /// Binds every port to the server's own address, where a pod would listen on all of its addresses.
-    fn zoo_cfg(&self, ordinal: u8) -> String {
+    fn zoo_cfg(&self, ordinal: u8, of_pod: &str) -> String {
         let own = self.address(ordinal);
         let mut lines = vec![format!("admin.serverAddress={own}")];
-        for line in self.config.zoo_cfg.lines() {
+        for line in of_pod.lines() {
             let myid = line.strip_prefix("server.").and_then(|rest| rest.split_once('=')?.0.parse::<u8>().ok());
             lines.push(match myid {
                 Some(myid) => line.replace(';', &format!(";{}:", self.address(myid - 1))),
@@ -106,6 +107,13 @@ impl LoopbackEnsemble {
         };
         (0..MAX_SERVERS).map(line).chain(["127.0.0.1 localhost\n".to_owned()]).collect()
     }
+}
+
+/// Returns the mount that a pod on loopback needs beside `/data`.
+///
+/// A server reports the real path of its data. If no volume is mounted there, Menagerie rightly refuses to restart it.
+pub fn data_mount(namespace: &str) -> Option<Value> {
+    (crate::TIER == Tier::Loopback).then(|| json!({"name": "data", "mountPath": folder(namespace)}))
 }
 
 /// Returns the last lines that each server of a namespace logged.

@@ -19,7 +19,7 @@ use tokio::{net::TcpStream, time::sleep};
 use super::{
     environment::{self, kubeconfig},
     kubelet::Kubelet,
-    loopback::ServerConfig,
+    loopback,
 };
 
 const LIMIT: Duration = Duration::from_secs(2);
@@ -49,7 +49,7 @@ impl Members {
         create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}})).await;
         create::<Service>(&Api::namespaced(client.clone(), &namespace), headless()).await;
         create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version)).await;
-        let kubelet = Kubelet::start_if_needed(&namespace, server_config(&namespace, count, version));
+        let kubelet = Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count)));
         Self::serving(namespace, count, kubelet).await
     }
 
@@ -143,19 +143,14 @@ fn server_lines(namespace: &str, count: u16) -> Vec<String> {
     (0..count).map(|n| format!("server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181", n + 1)).collect()
 }
 
-fn super_digest_flag() -> String {
-    format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST}")
-}
-
 /// Returns what the image's entrypoint makes of the variables in `stateful_set`.
-fn server_config(namespace: &str, count: u16, version: &str) -> ServerConfig {
-    let zoo_cfg = format!(
+fn zoo_cfg(namespace: &str, count: u16) -> String {
+    format!(
         "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit=2\nmaxClientCnxns=60\nstandaloneEnabled={}\n\
          4lw.commands.whitelist=srvr,mntr\nreconfigEnabled=true\n{}",
         count == 1,
         server_lines(namespace, count).join("\n")
-    );
-    ServerConfig { version: version.into(), zoo_cfg, files: Vec::new(), jvm_flags: vec![super_digest_flag()] }
+    )
 }
 
 fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
@@ -163,6 +158,7 @@ fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
     let script = format!(
         "export ZOO_MY_ID=$((${{HOSTNAME##*-}} + 1)) ZOO_SERVERS='{servers}'; exec /docker-entrypoint.sh zkServer.sh start-foreground"
     );
+    let mounts: Vec<_> = [json!({"name": "data", "mountPath": "/data"})].into_iter().chain(loopback::data_mount(namespace)).collect();
     let standalone = if count == 1 { "true" } else { "false" };
     json!({
         "metadata": {"name": "zk"},
@@ -185,10 +181,10 @@ fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
                             {"name": "ZOO_DATA_LOG_DIR", "value": "/data/log"},
                             {"name": "ZOO_CFG_EXTRA", "value": "reconfigEnabled=true"},
                             {"name": "ZK_SERVER_HEAP", "value": "160"},
-                            {"name": "SERVER_JVMFLAGS", "value": super_digest_flag()},
+                            {"name": "SERVER_JVMFLAGS", "value": format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST}")},
                         ],
                         "resources": {"requests": {"cpu": "10m", "memory": "64Mi"}},
-                        "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+                        "volumeMounts": mounts,
                     }],
                 },
             },

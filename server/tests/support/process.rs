@@ -59,8 +59,6 @@ impl PanelProcess {
 
     /// The same with more variables of the environment.
     pub fn start_among(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("menagerie.toml");
         let kubeconfig = cluster.kubeconfig.as_ref().unwrap().display();
         let listen = free();
         let text = format!(
@@ -68,8 +66,15 @@ impl PanelProcess {
              [operation]\nsteady_s = 4\nwatch_s = 2\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
             cluster.name
         );
-        std::fs::write(&file, text).unwrap();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
+        Self::start_program(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
+    }
+
+    /// Starts any build with a configuration that makes it listen on that address.
+    pub fn start_program(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("menagerie.toml");
+        std::fs::write(&file, config).unwrap();
+        let mut command = Command::new(program);
         command.args(["serve", "--config"]).arg(&file).envs(variables.iter().cloned()).stdout(Stdio::null());
         let child = command.spawn().unwrap();
         Self { child, listen, _folder: folder }
