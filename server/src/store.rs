@@ -23,6 +23,7 @@ mod scopes;
 mod session;
 mod status_link;
 mod transaction;
+mod unreadable;
 mod znode_change;
 mod znode_usage;
 
@@ -43,11 +44,12 @@ pub use backup::Claim;
 pub use company::{CompanySession, Identity, Known};
 pub use credential::Sealed;
 pub use error::{Error, Result};
-pub use history::{PackedSeries, TimelineRow};
+pub use history::{PackedSeries, StoredState, TimelineRow};
 pub use idempotency::{Kept, KeptAnswer};
 pub use note::View;
 pub use operation::{BeginError, Ending, Lease, NewOperation, Progress, Wished};
 pub use session::{SessionRow, session_key};
+pub use unreadable::UnreadableRows;
 pub use znode_change::Undo;
 
 use error::ask;
@@ -59,6 +61,8 @@ const ACQUIRE: Duration = Duration::from_secs(2);
 #[derive(Clone, Debug)]
 pub struct Store {
     pool: PgPool,
+    /// The rows that were left out of results, or that failed a request.
+    pub unreadable: UnreadableRows,
 }
 
 impl Store {
@@ -69,13 +73,26 @@ impl Store {
             .application_name("menagerie")
             .options([("statement_timeout", "4s"), ("lock_timeout", "3s")]);
         let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE).connect_lazy_with(options);
-        Ok(Self { pool })
+        Ok(Self { pool, unreadable: UnreadableRows::default() })
     }
 
     /// Asks Postgres whether it answers.
     pub async fn ping(&self) -> Result<()> {
         ask("ask Postgres whether it answers", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
         Ok(())
+    }
+
+    /// Collects rows of which none may be left out. One that can't be read fails the request, and is recorded by its value.
+    fn all_or_error<T>(&self, table: &'static str, rows: impl Iterator<Item = Result<T>>) -> Result<Vec<T>> {
+        rows.map(|row| self.required(table, row)).collect()
+    }
+
+    /// The same for one row.
+    fn required<T>(&self, table: &'static str, row: Result<T>) -> Result<T> {
+        if let Err(error @ Error::Unreadable { value, .. }) = &row {
+            self.unreadable.record(table, format_args!("with the value {value:?}"), error);
+        }
+        row
     }
 
     /// Gives all connections back.

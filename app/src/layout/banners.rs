@@ -12,7 +12,7 @@ use crate::{
     words::words,
 };
 
-/// Banners: the stream is lost; the database does not answer; above the fleet, nodes with members are cordoned.
+/// Banners: the stream is lost; the database does not answer; stored rows are unreadable; above the fleet, nodes with members are cordoned.
 #[component]
 pub fn Banners(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
     let w = &words().shell;
@@ -29,7 +29,8 @@ pub fn Banners(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
             let viewer = live.viewer().or_else(|| rendered.clone())?;
             let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
             let read_only = (!viewer.can_record).then(|| read_only(&viewer.database_fault.unwrap_or_default()));
-            Some((read_only, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
+            let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
+            Some((read_only, unreadable, viewer.cordoned.into_iter().filter(|_| is_fleet).map(cordoned).collect_view()))
         }))
     });
     (stale, around)
@@ -39,6 +40,13 @@ fn read_only(why: &str) -> impl IntoView + use<> {
     let w = &words().shell;
     let so = format!("{} {why}", w.read_only_why).trim_end().to_owned();
     view! { <Note shape=Shape::Warn what=w.read_only so/> }
+}
+
+fn unreadable(rows: &[(String, u32)]) -> impl IntoView + use<> {
+    let w = &words().shell;
+    let tables: Vec<_> = rows.iter().map(|(table, rows)| format!("{table} ({rows})")).collect();
+    let so = (w.unreadable_rows_why)(&tables.join(", "));
+    view! { <Note shape=Shape::Warn what=w.unreadable_rows so/> }
 }
 
 fn cordoned((cluster, nodes): (String, Vec<String>)) -> impl IntoView {

@@ -50,6 +50,9 @@ pub struct Shell {
     pub forbidden_why: fn(&[Permission]) -> String,
     pub read_only: &'static str,
     pub read_only_why: &'static str,
+    pub unreadable_rows: &'static str,
+    /// Takes the tables with their numbers of rows.
+    pub unreadable_rows_why: fn(&str) -> String,
     pub language: &'static str,
     pub theme: &'static str,
     pub theme_system: &'static str,

@@ -18,6 +18,8 @@ pub struct Snapshot {
     pub open_operations: Option<usize>,
     /// When the last whole backup of each ensemble was begun.
     pub backed_up: Vec<(EnsembleName, Timestamp)>,
+    /// The number of stored rows that this process could not read, by table.
+    pub unreadable_rows: Vec<(&'static str, usize)>,
 }
 
 #[derive(Debug, Default)]
@@ -30,6 +32,7 @@ pub(super) struct Present {
     open: Gauges<0>,
     backed_up: Gauges<3>,
     can_record: Gauge,
+    unreadable_rows: Gauges<1>,
 }
 
 impl Present {
@@ -44,6 +47,7 @@ impl Present {
         let begun = "When the last whole backup of an ensemble was begun, in seconds since 1970.";
         registry.register("ensemble_backup_timestamp_seconds", begun, self.backed_up.clone());
         registry.register("can_record", "1 while Postgres answers; without it nothing is begun.", self.can_record.clone());
+        registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
     }
 
     fn write(&self, now: &Snapshot) {
@@ -54,6 +58,9 @@ impl Present {
         self.forbidden.clear();
         self.open.clear();
         self.backed_up.clear();
+        for (table, rows) in &now.unreadable_rows {
+            self.unreadable_rows.get_or_create(&[("table", (*table).to_owned())]).set(*rows as i64);
+        }
         for (name, at) in &now.backed_up {
             self.backed_up.get_or_create(&named(name)).set(at.ms() / 1000);
         }

@@ -60,6 +60,7 @@ fn snapshot() -> Snapshot {
         clusters: vec![cluster],
         open_operations: Some(2),
         backed_up: vec![(EnsembleName::new("alpha", "prod", "orders"), Timestamp::from_ms(1_795_442_537_250))],
+        unreadable_rows: vec![("timeline", 2)],
     }
 }
 

@@ -9,6 +9,15 @@ impl Services {
         let statuses = self.present.board.statuses();
         let clusters = self.clusters.iter().map(|cluster| cluster.state()).collect();
         let open_operations = self.open_operations.borrow().as_ref().map(|open| open.len());
-        self.metrics.exposition(&Snapshot { statuses, clusters, open_operations, backed_up: self.backed_up_at() }, self.clock.now())
+        self.metrics.exposition(
+            &Snapshot {
+                statuses,
+                clusters,
+                open_operations,
+                backed_up: self.backed_up_at(),
+                unreadable_rows: self.store.unreadable.counts(),
+            },
+            self.clock.now(),
+        )
     }
 }

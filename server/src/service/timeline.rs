@@ -101,19 +101,20 @@ impl Services {
     }
 
     async fn entries(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Entries> {
-        let states = self.store.states_within(name, within, limit).await?;
+        let rows = self.store.states_within(name, within, limit).await?;
+        let states: Vec<_> = rows.iter().filter_map(|row| row.state.as_ref()).collect();
         let first = self.state_before(name, states.last().map_or(within.start, |oldest| oldest.at)).await?;
-        let mut items = Vec::new();
+        let mut items: Vec<_> = rows.iter().filter(|row| !row.is_complete).map(|row| (row.at, Event::Unreadable)).collect();
         for (index, state) in states.iter().enumerate() {
-            items.extend(between(states.get(index + 1).or(first.as_ref()), state).into_iter().rev().map(|event| (state.at, event)));
+            items
+                .extend(between(states.get(index + 1).copied().or(first.as_ref()), state).into_iter().rev().map(|event| (state.at, event)));
         }
         items.extend(self.store.events_within(name, within, limit).await?);
-        let operations = self.store.operations_within(name, within, limit).await?;
-        items.extend(operations.into_iter().map(|row| (row.asked_at.whole_second(), Event::Operation(row))));
+        items.extend(self.store.operations_within(name, within, limit).await?);
         items.sort_by_key(|(at, event)| Reverse((*at, event.place_in_second())));
         // A page ends with a whole second, and not behind the last state that was read: some states make no entry.
         let last = limit as usize - 1;
-        let older = items.get(last).map(|(at, _)| *at).max(states.get(last).map(|state| state.at));
+        let older = items.get(last).map(|(at, _)| *at).max(rows.get(last).map(|row| row.at));
         items.retain(|(at, _)| Some(*at) >= older);
         Ok(Entries { items, older })
     }

@@ -44,7 +44,12 @@ impl Services {
             views: self.views(cx),
             can_record,
             database_fault: if administers { self.database_fault.borrow().clone() } else { None },
+            unreadable_rows: if administers { self.unreadable_rows() } else { Vec::new() },
         })
+    }
+
+    fn unreadable_rows(&self) -> Vec<(String, u32)> {
+        self.store.unreadable.counts().into_iter().map(|(table, rows)| (table.to_owned(), rows as u32)).collect()
     }
 
     fn count(&self, scopes: &[Scope], ground: &Ground) -> Counts {

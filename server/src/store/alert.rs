@@ -9,6 +9,7 @@ use app::model::{
     timestamp::DAY,
 };
 pub use change::AlertChange;
+use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use super::{Result, Store, error::ask};
@@ -46,11 +47,11 @@ impl Store {
 
     /// Those that fire, or whose end somebody has yet to hear.
     pub async fn unsettled_alerts(&self) -> Result<Vec<Alert>> {
-        let rows = sqlx::query!("select body, acknowledged_by from alert where not is_settled order by id");
+        let rows = sqlx::query!("select id, body, acknowledged_by from alert where not is_settled order by id");
         Ok(ask("read alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
-            .filter_map(|row| alert(&row.body, row.acknowledged_by))
+            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
             .collect())
     }
 
@@ -58,7 +59,7 @@ impl Store {
     pub async fn resolved_alerts(&self, scopes: &[Scope]) -> Result<Vec<Alert>> {
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
         let rows = sqlx::query!(
-            "select body, acknowledged_by from alert where resolved_at is not null and exists (
+            "select id, body, acknowledged_by from alert where resolved_at is not null and exists (
                select from unnest($1::text[]) as own
                where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
              order by resolved_at desc limit $2",
@@ -68,7 +69,7 @@ impl Store {
         Ok(ask("read resolved alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
-            .filter_map(|row| alert(&row.body, row.acknowledged_by))
+            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
             .collect())
     }
 
@@ -87,9 +88,11 @@ impl Store {
 
     /// The last messages, newest first.
     pub async fn deliveries(&self) -> Result<Vec<Delivery>> {
-        let rows = sqlx::query!("select body, tries from alert_delivery order by at desc limit $1", LISTED);
+        let rows = sqlx::query!("select id, body, tries from alert_delivery order by at desc limit $1", LISTED);
         let rows = ask("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
-        Ok(rows.filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..serde_json::from_str(&row.body).ok()? })).collect())
+        Ok(rows
+            .filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..self.read_json("alert_delivery", &row.id, &row.body)? }))
+            .collect())
     }
 
     /// Deletes what ended long ago. That cannot be undone, so of two clocks the earlier one counts.
@@ -105,9 +108,9 @@ impl Store {
         );
         ask("delete old alerts", deleted.execute(&self.pool)).await.map(drop)
     }
-}
 
-/// Nothing for one of a rule that only another release knows.
-fn alert(body: &str, acknowledged_by: Option<String>) -> Option<Alert> {
-    Some(Alert { acknowledged_by, ..serde_json::from_str(body).ok()? })
+    /// Parses the body of a row. One that this version can't read is recorded and left out.
+    fn read_json<T: DeserializeOwned>(&self, table: &'static str, id: &str, body: &str) -> Option<T> {
+        self.unreadable.check(table, id, serde_json::from_str(body)).ok()
+    }
 }

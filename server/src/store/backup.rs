@@ -71,7 +71,9 @@ impl Store {
             name.name,
         );
         let rows = ask("read the backups of an ensemble", rows.fetch_all(&self.pool)).await?;
-        rows.into_iter().map(|row| read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why)).collect()
+        rows.into_iter()
+            .map(|row| self.required("backup", read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why)))
+            .collect()
     }
 
     /// The newest of every ensemble in each state, with the span that it is for.
@@ -83,7 +85,7 @@ impl Store {
         );
         let rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
         let read = rows.into_iter().map(|row| {
-            let backup = read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why)?;
+            let backup = self.required("backup", read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why))?;
             Ok((EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.span, backup))
         });
         read.collect()

@@ -15,7 +15,12 @@ impl Store {
             name.namespace,
             name.name,
         );
-        Ok(ask("read bookmarks", rows.fetch_all(&self.pool)).await?.iter().filter_map(|path| ZnodePath::parse(path).ok()).collect())
+        let paths = ask("read bookmarks", rows.fetch_all(&self.pool)).await?;
+        let read = |path: &String| {
+            let parsed = ZnodePath::parse(path).map_err(|_| "not a znode path");
+            self.unreadable.check("znode_bookmark", format_args!("{path:?} of {name}"), parsed).ok()
+        };
+        Ok(paths.iter().filter_map(read).collect())
     }
 
     /// Adds one, unless it is there.

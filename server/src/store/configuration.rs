@@ -35,8 +35,9 @@ impl Store {
         let rows = sqlx::query!("select cluster, namespace, ensemble, uid, configuration, read_at from ensemble_configuration");
         let rows = ask("read who belongs to each ensemble", rows.fetch_all(&self.pool)).await?;
         let remembered = rows.into_iter().filter_map(|row| {
-            let config: Committed = serde_json::from_value(row.configuration).ok()?;
             let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
+            let config: Committed =
+                self.unreadable.check("ensemble_configuration", &name, serde_json::from_value(row.configuration)).ok()?;
             Some(Remembered { name, uid: row.uid, config: Committed { at: row.read_at.into(), ..config } })
         });
         Ok(remembered.collect())

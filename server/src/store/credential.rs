@@ -34,7 +34,7 @@ impl Store {
             };
             Ok(Sealed { credential, password: row.sealed })
         });
-        read.collect()
+        self.all_or_error("zookeeper_credential", read)
     }
 
     /// Keeps a credential and records it, or neither. The one of the same name there is replaced, with its password.

@@ -6,7 +6,10 @@ mod timeline;
 
 use uuid::Uuid;
 
-pub use self::{packed::PackedSeries, timeline::TimelineRow};
+pub use self::{
+    packed::PackedSeries,
+    timeline::{StoredState, TimelineRow},
+};
 use super::{Result, Store, error::ask};
 
 impl Store {

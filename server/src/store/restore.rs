@@ -50,6 +50,6 @@ impl Store {
             let (backup_at, at, state) = (row.backup_at.into(), row.alive_at.into(), state_of(&row.state, row.why)?);
             Ok(Restore { number: row.number, backup_at, into, actor: row.actor, at, state, written, same, different })
         });
-        read.collect()
+        self.all_or_error("restore", read)
     }
 }

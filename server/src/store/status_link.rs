@@ -66,7 +66,9 @@ impl Store {
         );
         let rows = ask("read verdicts", rows.fetch_all(&self.pool)).await?.into_iter();
         let underway = |word: Option<String>| serde_json::from_str(&word?).ok();
-        Ok(rows.filter_map(|row| Some((row.at.into(), serde_json::from_str(&row.health?).ok()?, underway(row.underway)))).collect())
+        // Left out, a row would count as more time of the verdict before it.
+        let health = |word: Option<String>| serde_json::from_str(&word.unwrap_or_default()).unwrap_or(Health::Unknown);
+        Ok(rows.map(|row| (row.at.into(), health(row.health), underway(row.underway))).collect())
     }
 
     /// The days since then on which any of its numbers were recorded.

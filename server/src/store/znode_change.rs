@@ -108,18 +108,19 @@ impl Store {
         let changed = rows.into_iter().map(|row| {
             let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
+            let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action));
             Ok(ZnodeChanged {
                 number: row.number,
                 at: row.at.into(),
                 actor: row.actor,
-                action: AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action))?,
+                action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
                 path: path(&row.path)?,
                 result,
                 undoable: row.has_undo && !row.is_undone && (result == AuditResult::Done || row.is_part),
                 undone: row.is_undone,
             })
         });
-        changed.collect()
+        self.all_or_error("znode_change", changed)
     }
 
     /// Forgets what old changes took away.

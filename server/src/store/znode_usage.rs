@@ -43,7 +43,9 @@ impl Store {
             first_day,
             last_day,
         );
-        Ok(ask("read the usage of a tree", row.fetch_optional(&self.pool)).await?.and_then(|usage| serde_json::from_value(usage).ok()))
+        let usage = ask("read the usage of a tree", row.fetch_optional(&self.pool)).await?;
+        Ok(usage
+            .and_then(|usage| self.unreadable.check("znode_usage", format_args!("{tree:?} of {name}"), serde_json::from_value(usage)).ok()))
     }
 
     /// Forgets those that nothing is compared with any more.

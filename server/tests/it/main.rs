@@ -52,6 +52,7 @@ mod surroundings;
 mod timeline;
 mod timeline_charts;
 mod timeline_order;
+mod unreadable_rows;
 mod zk_members;
 mod zk_probe;
 mod zk_writes;

@@ -140,6 +140,8 @@ pub enum AuditAction {
     CreateStatusLink,
     /// It was revoked.
     RevokeStatusLink,
+    /// Stands for a stored action that this version doesn't know. It is never written, and not in [`Self::ALL`].
+    Unreadable,
 }
 
 impl AuditAction {
@@ -278,6 +280,7 @@ impl AuditAction {
             AuditAction::TestReceiver => "test_receiver",
             AuditAction::CreateStatusLink => "create_status_link",
             AuditAction::RevokeStatusLink => "revoke_status_link",
+            AuditAction::Unreadable => "unreadable",
         }
     }
 

@@ -56,6 +56,8 @@ pub enum Event {
     Alert { rule: Option<Rule>, what: AlertEvent },
     /// A number rose far above what it had been.
     Spike { myid: MyId, metric: Metric, from: u32, to: u32 },
+    /// A stored row, or a part of one, that this version can't read.
+    Unreadable,
 }
 
 impl Event {

@@ -51,6 +51,9 @@ pub struct Viewer {
     /// Why the database cannot be used, for those who administer the whole panel.
     #[serde(default)]
     pub database_fault: Option<String>,
+    /// The number of stored rows that could not be read, by table. For the same administrators.
+    #[serde(default)]
+    pub unreadable_rows: Vec<(String, u32)>,
 }
 
 impl Viewer {

@@ -39,6 +39,7 @@ fn shape(event: &Event) -> Option<Shape> {
         Event::Health { health, underway } => Some(Shape::of(*health, *underway)),
         Event::Member { what: MemberEvent::Role(_, MemberState::Down), .. } => Some(Shape::Down),
         Event::Found(_) | Event::Spike { .. } => Some(Shape::Warn),
+        Event::Unreadable => Some(Shape::Unknown),
         Event::Kubernetes(event) => event.warning.then_some(Shape::Warn),
         _ => None,
     }

@@ -62,6 +62,7 @@ pub const AUDIT: Audit = Audit {
         AuditAction::UnmuteAlerts => "Unmute alerts",
         AuditAction::SetThreshold => "Set threshold",
         AuditAction::RemoveThreshold => "Remove threshold",
+        AuditAction::Unreadable => "Unreadable action",
         AuditAction::TestReceiver => "Test receiver",
         AuditAction::CreateStatusLink => "Create status link",
         AuditAction::RevokeStatusLink => "Revoke status link",

@@ -56,6 +56,12 @@ pub const SHELL: Shell = Shell {
     forbidden_why: |missing| missing.iter().map(lost).collect::<Vec<_>>().join(" "),
     read_only: "Read-only.",
     read_only_why: "The database does not respond. Actions are disabled, because they can't be recorded.",
+    unreadable_rows: "Some stored rows can't be read.",
+    unreadable_rows_why: |tables| {
+        format!(
+            "Unreadable rows by table: {tables}. A newer version wrote them, or they are damaged. Lists may be incomplete; the log names each row."
+        )
+    },
     language: "Language",
     theme: "Theme",
     theme_system: "System",

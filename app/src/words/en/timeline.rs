@@ -51,6 +51,7 @@ fn event(w: &Words, event: &Event, at: Timestamp) -> String {
         Event::Size { from, to } => format!("Size changed from {from} to {to}"),
         Event::Template { image: Some(image) } => format!("Image changed to {image}"),
         Event::Template { image: None } => "Pod template changed".into(),
+        Event::Unreadable => "Unreadable record: a newer version wrote it, or it is damaged".into(),
         Event::Settings => "Settings changed".into(),
         Event::Found(finding) => (w.finding.fact)(finding, at),
         Event::Resolved(kind) => format!("Resolved: {}", (w.finding.fleet.kind)(kind)),

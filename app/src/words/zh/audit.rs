@@ -62,6 +62,7 @@ pub const AUDIT: Audit = Audit {
         AuditAction::UnmuteAlerts => "取消静默",
         AuditAction::SetThreshold => "设置阈值",
         AuditAction::RemoveThreshold => "移除阈值",
+        AuditAction::Unreadable => "无法读取的操作",
         AuditAction::TestReceiver => "测试接收方",
         AuditAction::CreateStatusLink => "创建状态页链接",
         AuditAction::RevokeStatusLink => "吊销状态页链接",

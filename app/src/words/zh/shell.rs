@@ -56,6 +56,10 @@ pub const SHELL: Shell = Shell {
     forbidden_why: |missing| missing.iter().map(lost).collect(),
     read_only: "仅可读取。",
     read_only_why: "数据库没有应答。由于无法记录，操作已关闭。读取不受影响。",
+    unreadable_rows: "部分已存储的记录无法读取。",
+    unreadable_rows_why: |tables| {
+        format!("各表中无法读取的行数：{tables}。它们由更新的版本写入，或已损坏。列表可能不完整；日志中列出了每一行。")
+    },
     language: "语言",
     theme: "主题",
     theme_system: "跟随系统",

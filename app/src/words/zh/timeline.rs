@@ -51,6 +51,7 @@ fn event(w: &Words, event: &Event, at: Timestamp) -> String {
         Event::Size { from, to } => format!("成员数从 {from} 改为 {to}"),
         Event::Template { image: Some(image) } => format!("镜像改为 {image}"),
         Event::Template { image: None } => "Pod 模板已变更".into(),
+        Event::Unreadable => "无法读取的记录：由更新的版本写入，或已损坏".into(),
         Event::Settings => "配置已变更".into(),
         Event::Found(finding) => (w.finding.fact)(finding, at),
         Event::Resolved(kind) => format!("已解决：{}", (w.finding.fleet.kind)(kind)),

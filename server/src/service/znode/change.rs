@@ -86,7 +86,9 @@ impl Services {
         let none = || blocked(&ZnodePath::root(), ZnodeObstacle::NotKept);
         let undo = self.store.find_undo(name, number).await?.ok_or_else(none)?;
         cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
-        let kept = undo.writes.as_deref().and_then(|writes| serde_json::from_str::<Vec<Write>>(writes).ok());
+        // The parser's message could quote the data of a znode.
+        let parse = |writes| serde_json::from_str::<Vec<Write>>(writes).map_err(|_| "the writes that undo it are not understood");
+        let kept = undo.writes.as_deref().and_then(|writes| self.store.unreadable.check("znode_change", number, parse(writes)).ok());
         let writes = match kept {
             _ if undo.is_undone => return Err(blocked(&undo.path, ZnodeObstacle::Superseded)),
             None => return Err(blocked(&undo.path, ZnodeObstacle::NotKept)),

@@ -27,7 +27,9 @@ impl Store {
         );
         for row in ask("read the role bindings", bindings.fetch_all(&self.pool)).await? {
             if let Some(account) = accounts.get_mut(&row.account) {
-                account.bindings.push(binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?);
+                account
+                    .bindings
+                    .push(self.required("role_binding", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?);
             }
         }
         Ok(Book { revision, accounts, tokens: self.book_tokens(now).await? })
@@ -36,7 +38,8 @@ impl Store {
     async fn book_accounts(&self) -> Result<HashMap<Uuid, AccountEntry>> {
         let rows = sqlx::query!("select id, name, kind from account where disabled_at is null");
         let rows = ask("read the accounts", rows.fetch_all(&self.pool)).await?;
-        let entry = |name, key: &str| Ok::<_, Error>(AccountEntry { name, kind: kind(key)?, bindings: Vec::new() });
+        let entry =
+            |name, key: &str| Ok::<_, Error>(AccountEntry { name, kind: self.required("account", kind(key))?, bindings: Vec::new() });
         rows.into_iter().map(|row| Ok((row.id, entry(row.name, &row.kind)?))).collect()
     }
 
@@ -52,7 +55,7 @@ impl Store {
                 id: row.id,
                 label: format!("{} {}…", row.name, row.hint),
                 account: row.account,
-                limit: binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?,
+                limit: self.required("api_token", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?,
                 expires_at: row.expires_at.into(),
             };
             let key = row.secret_hash.try_into().map_err(|_| Error::Unreadable { what: "a token's hash", value: row.id.to_string() })?;

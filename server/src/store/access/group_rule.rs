@@ -20,7 +20,7 @@ impl Store {
             Ok(GroupRule {
                 id: GroupRuleId(row.id.to_string()),
                 group: row.group_name,
-                binding: binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?,
+                binding: self.required("group_rule", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?,
                 in_force: row.in_force,
                 removable: false,
             })

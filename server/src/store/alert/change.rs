@@ -4,7 +4,6 @@ use app::model::{
     Timestamp,
     alert::{Mute, Threshold},
 };
-use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use crate::store::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
@@ -61,17 +60,14 @@ impl Store {
 
     /// Mutes that have not ended.
     pub async fn mutes(&self, now: Timestamp) -> Result<Vec<Mute>> {
-        let rows = sqlx::query_scalar!("select body from alert_mute where ends_at > $1 order by ends_at", now.to_datetime());
-        ask("read mutes", rows.fetch_all(&self.pool)).await.map(known)
+        let rows = sqlx::query!("select id, body from alert_mute where ends_at > $1 order by ends_at", now.to_datetime());
+        let rows = ask("read mutes", rows.fetch_all(&self.pool)).await?;
+        Ok(rows.iter().filter_map(|row| self.read_json("alert_mute", &row.id, &row.body)).collect())
     }
 
     /// All thresholds, the oldest first.
     pub async fn thresholds(&self) -> Result<Vec<Threshold>> {
-        ask("read thresholds", sqlx::query_scalar!("select body from alert_threshold order by id").fetch_all(&self.pool)).await.map(known)
+        let rows = ask("read thresholds", sqlx::query!("select id, body from alert_threshold order by id").fetch_all(&self.pool)).await?;
+        Ok(rows.iter().filter_map(|row| self.read_json("alert_threshold", &row.id, &row.body)).collect())
     }
-}
-
-/// Without those of rules that only another release knows.
-fn known<T: DeserializeOwned>(bodies: Vec<String>) -> Vec<T> {
-    bodies.iter().filter_map(|body| serde_json::from_str(body).ok()).collect()
 }

@@ -56,7 +56,7 @@ impl Store {
         let more = rows.len() > most;
         rows.truncate(most);
         let next_before = if more { rows.last().map(|row| row.number) } else { None };
-        Ok((rows.into_iter().map(AuditEvent::try_from).collect::<Result<_>>()?, next_before))
+        Ok((rows.into_iter().map(|row| self.read_audit_row(row)).collect::<Result<_>>()?, next_before))
     }
 
     async fn audit_rows(&self, f: &Filter, scopes: &ScopeColumns, most: usize) -> Result<Vec<EventRow>> {
@@ -126,25 +126,24 @@ impl Store {
         );
         Ok(ask("count the audit", count.fetch_one(&self.pool)).await? as u32)
     }
-}
 
-impl TryFrom<EventRow> for AuditEvent {
-    type Error = Error;
-
-    fn try_from(row: EventRow) -> Result<Self> {
+    /// An action that this version doesn't know is shown as unreadable, with the rest of its row.
+    fn read_audit_row(&self, row: EventRow) -> Result<AuditEvent> {
         let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
         let ensemble = match (row.cluster, row.namespace, row.ensemble) {
             (Some(cluster), Some(namespace), Some(name)) => Some(EnsembleName { cluster, namespace, name }),
             _ => None,
         };
+        let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action of the audit", &row.action));
+        let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result of the audit", &row.result));
         Ok(AuditEvent {
             number: row.number,
             at: row.at.into(),
             ended_at: row.ended_at.map(Timestamp::from),
             actor: row.actor,
-            action: AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action of the audit", &row.action))?,
+            action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
             ensemble,
-            result: AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result of the audit", &row.result))?,
+            result: self.unreadable.check("audit_event", row.number, result)?,
             reason: row.reason,
             refusal: row.refusal,
             origin: row.origin,

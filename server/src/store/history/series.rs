@@ -1,5 +1,7 @@
 //! Numbers of members. Rows are never changed: with age they are merged into one of the next tier, and reading merges whatever touches the time.
 
+use std::fmt::Display;
+
 use app::model::{
     EnsembleName, Timestamp,
     series::Series,
@@ -59,7 +61,7 @@ impl Store {
             empty.from.to_datetime(),
             empty.span().end.to_datetime(),
         );
-        Ok(merged(empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await)
+        Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await)
     }
 
     /// Merges what has aged, and deletes what is over a year old. That cannot be undone, so of two clocks the earlier one counts.
@@ -105,7 +107,7 @@ impl Store {
                 from,
                 to,
             );
-            if let Some(packed) = PackedSeries::of(&merged(empty, rows.fetch_all(&mut *tx).await?).await) {
+            if let Some(packed) = PackedSeries::of(&self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await) {
                 let row = sqlx::query!(
                     "insert into series (tier, ensemble, starts_at, ends_at, packed) values ($1, $2, $3, $4, $5)",
                     merge.tier + 1,
@@ -120,15 +122,16 @@ impl Store {
         })
         .await
     }
-}
 
-/// A row that is damaged leaves a gap.
-async fn merged(mut series: Series, rows: Vec<Row>) -> Series {
-    for Row { starts_at, ends_at, packed } in rows {
-        if let Some(other) = (PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed }).unpack() {
-            series.merge(&other);
+    /// A row that is damaged leaves a gap.
+    async fn merged(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> Series {
+        for Row { starts_at, ends_at, packed } in rows {
+            match (PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed }).unpack() {
+                Some(other) => series.merge(&other),
+                None => self.unreadable.record("series", format_args!("{ensemble} at {starts_at}"), "the packed values are damaged"),
+            }
+            tokio::task::yield_now().await;
         }
-        tokio::task::yield_now().await;
+        series
     }
-    series
 }

@@ -13,6 +13,7 @@ use app::model::{
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
 use crate::store::{Result, Store, error::ask, storable};
 
@@ -44,6 +45,16 @@ impl TimelineRow {
         let body = json!(Event::Alert { rule, what }).to_string();
         Self { ensemble: on.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.whole_second(), body }
     }
+}
+
+/// A recorded state, as far as this version can read it.
+#[derive(Clone, Debug)]
+pub struct StoredState {
+    pub at: Timestamp,
+    /// `None` if nothing of it can be read.
+    pub state: Option<PastState>,
+    /// False if findings were left out, or the whole state.
+    pub is_complete: bool,
 }
 
 impl Store {
@@ -80,18 +91,39 @@ impl Store {
             before.to_datetime(),
         );
         let bodies = ask("read the last states", rows.fetch_all(&self.pool)).await?;
-        Ok(names.iter().zip(bodies).filter_map(|(name, body)| Some((name.clone(), state(&body?)?))).collect())
+        Ok(names.iter().zip(bodies).filter_map(|(name, body)| Some((name.clone(), self.read_state(name, &body?).0?))).collect())
     }
 
     /// The newest states within a time, newest first.
-    pub async fn states_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<PastState>> {
-        Ok(self.newest_rows(name, "state", within, limit).await?.iter().filter_map(|(_, body)| state(body)).collect())
+    pub async fn states_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<StoredState>> {
+        let read = |(at, body): (Timestamp, String)| {
+            let (state, is_complete) = self.read_state(name, &body);
+            StoredState { at, state, is_complete }
+        };
+        Ok(self.newest_rows(name, "state", within, limit).await?.into_iter().map(read).collect())
+    }
+
+    /// Returns what can be read of a state, and whether that is all of it.
+    fn read_state(&self, name: &EnsembleName, body: &str) -> (Option<PastState>, bool) {
+        match serde_json::from_str(body) {
+            Ok(state) => (Some(state), true),
+            Err(error) => {
+                self.unreadable.record("timeline", describe_row(name, "state", body), error);
+                (state_with_known_findings(body), false)
+            }
+        }
     }
 
     /// The same for events. Those of the last second come all, even beyond the limit.
     pub async fn events_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
         let rows = self.newest_rows(name, "event", within, limit).await?;
-        Ok(rows.iter().filter_map(|(at, body)| Some((*at, serde_json::from_str(body).ok()?))).collect())
+        let read = |body: &str| {
+            serde_json::from_str(body).unwrap_or_else(|error| {
+                self.unreadable.record("timeline", describe_row(name, "event", body), error);
+                Event::Unreadable
+            })
+        };
+        Ok(rows.iter().map(|(at, body)| (*at, read(body))).collect())
     }
 
     async fn newest_rows(
@@ -116,8 +148,13 @@ impl Store {
     }
 }
 
+/// Names a row by the SHA-256 of its body, which `sha256(convert_to(body, 'UTF8'))` finds in Postgres.
+fn describe_row(name: &EnsembleName, kind: &str, body: &str) -> String {
+    format!("{kind} of {name} with SHA-256 {}", hex::encode(Sha256::digest(body)))
+}
+
 /// Findings that only another release knows are left out.
-fn state(body: &str) -> Option<PastState> {
+fn state_with_known_findings(body: &str) -> Option<PastState> {
     let mut state: Value = serde_json::from_str(body).ok()?;
     state.get_mut("findings")?.as_array_mut()?.retain(|finding| Finding::deserialize(finding).is_ok());
     serde_json::from_value(state).ok()
@@ -132,6 +169,6 @@ mod tests {
         let stored = r#"{"at":1000,"is_first":true,"health":"serves","underway":null,"strip":{"needed":1,"voters":["Leader"],"observers":[]},
             "replicas":1,"image":"zookeeper","template":"zk-5d","settings_at":null,"findings":["SingleMember",{"OfALaterRelease":{}}],"members":[
             {"myid":1,"pod":"zk-0","votes":true,"state":"leader","cell":"Leader","uid":"u","node":"a","restarts":0,"exit_code":null,"version":"3.9.4"}]}"#;
-        assert_eq!(state(stored).unwrap().findings, [Finding::SingleMember]);
+        assert_eq!(state_with_known_findings(stored).unwrap().findings, [Finding::SingleMember]);
     }
 }

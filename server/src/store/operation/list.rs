@@ -5,6 +5,7 @@ use app::model::{
     access::Scope,
     operation::{OperationRow, OperationState},
     page::{OperationQuery, OperationsPage},
+    timeline::{Entry, Event},
 };
 
 use sqlx::types::Uuid;
@@ -23,7 +24,9 @@ impl Store {
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
              from operation where state in ('queued', 'running', 'paused') order by asked_at"
         );
-        rows_of(ask("read the open operations", rows.fetch_all(&self.pool)).await?)
+        let rows = ask("read the open operations", rows.fetch_all(&self.pool)).await?;
+        // None may be left out: its ensemble would look free for another operation.
+        rows.into_iter().map(|row| self.read_operation_row(row)).collect()
     }
 
     /// The newest operations of an ensemble.
@@ -37,16 +40,11 @@ impl Store {
             storable(&ensemble.name, 300),
             i64::from(limit),
         );
-        rows_of(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?)
+        Ok(self.readable_operations(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
     }
 
-    /// Those that were asked for within a time.
-    pub async fn operations_within(
-        &self,
-        ensemble: &EnsembleName,
-        within: &std::ops::Range<Timestamp>,
-        limit: u32,
-    ) -> Result<Vec<OperationRow>> {
+    /// Those that were asked for within a time, as entries of the timeline.
+    pub async fn operations_within(&self, ensemble: &EnsembleName, within: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
@@ -58,7 +56,11 @@ impl Store {
             within.end.to_datetime(),
             i64::from(limit),
         );
-        rows_of(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?)
+        let entry = |row: ListedRow| {
+            let at = Timestamp::from(row.asked_at).whole_second();
+            (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
+        };
+        Ok(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
     }
 
     /// One page of the operations within those scopes, newest first. A state that is none filters nothing; a page beyond the last is the last.
@@ -89,7 +91,7 @@ impl Store {
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        let rows = rows_of(ask("read a page of operations", rows.fetch_all(&self.pool)).await?)?;
+        let rows = self.readable_operations(ask("read a page of operations", rows.fetch_all(&self.pool)).await?);
         Ok(OperationsPage { rows, matched: matched as u32, page: page as u32, now })
     }
 
@@ -101,6 +103,29 @@ impl Store {
         below: Option<&OperationId>,
         limit: u32,
     ) -> Result<Vec<OperationRow>> {
+        let mut below = below.and_then(|id| Uuid::parse_str(&id.0).ok());
+        let mut found = Vec::new();
+        // A short result means the end of the list, so rows that can't be read are made up for.
+        while found.len() < limit as usize {
+            let wanted = limit as usize - found.len();
+            let rows = self.operation_rows_below(query, scopes, below, wanted).await?;
+            let is_end = rows.len() < wanted;
+            below = rows.last().map(|row| row.id);
+            found.extend(self.readable_operations(rows));
+            if is_end {
+                break;
+            }
+        }
+        Ok(found)
+    }
+
+    async fn operation_rows_below(
+        &self,
+        query: &OperationQuery,
+        scopes: &[Scope],
+        below: Option<Uuid>,
+        limit: usize,
+    ) -> Result<Vec<ListedRow>> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
         let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
         let scopes = ScopeColumns::of(scopes);
@@ -122,10 +147,10 @@ impl Store {
             &scopes.clusters as _,
             &scopes.namespaces as _,
             &scopes.ensembles as _,
-            below.and_then(|id| Uuid::parse_str(&id.0).ok()),
-            i64::from(limit),
+            below,
+            limit as i64,
         );
-        rows_of(ask("read operations", rows.fetch_all(&self.pool)).await?)
+        ask("read operations", rows.fetch_all(&self.pool)).await
     }
 
     async fn count_operations(&self, state: Option<&str>, ensemble: Option<&str>, scopes: &ScopeColumns) -> Result<i64> {
@@ -146,8 +171,12 @@ impl Store {
         );
         ask("count operations", count.fetch_one(&self.pool)).await
     }
-}
 
-fn rows_of(rows: Vec<ListedRow>) -> Result<Vec<OperationRow>> {
-    rows.into_iter().map(OperationRow::try_from).collect()
+    pub(super) fn read_operation_row(&self, row: ListedRow) -> Result<OperationRow> {
+        self.unreadable.check("operation", row.id, OperationRow::try_from(row))
+    }
+
+    fn readable_operations(&self, rows: Vec<ListedRow>) -> Vec<OperationRow> {
+        rows.into_iter().filter_map(|row| self.read_operation_row(row).ok()).collect()
+    }
 }

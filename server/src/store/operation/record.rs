@@ -94,8 +94,12 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         .await?;
         Ok(listed.zip(details))
     })
-    .await?;
-    found.map(|(listed, details)| Ok(operation(listed.try_into()?, details))).transpose()
+    .await;
+    if let Err(Error::Failed { source: error @ sqlx::Error::ColumnDecode { .. }, .. }) = &found {
+        store.unreadable.record("operation", id, error);
+        return Err(Error::Unreadable { what: "an operation", value: id.to_string() });
+    }
+    found?.map(|(listed, details)| Ok(operation(store.read_operation_row(listed)?, details))).transpose()
 }
 
 fn operation(row: OperationRow, details: Details) -> Operation {

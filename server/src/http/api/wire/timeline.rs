@@ -26,7 +26,7 @@ pub struct Timeline {
 pub struct TimelineEntry {
     #[schema(format = DateTime)]
     pub at: String,
-    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation` or `alert`; more may be added.
+    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation`, `alert` or `unreadable`; more may be added.
     pub kind: String,
     /// By kind: the new health, the member's pod, the kind of finding, the Kubernetes object, the operation's id or the alert's rule.
     pub subject: Option<String>,
@@ -76,6 +76,7 @@ impl From<Entry> for TimelineEntry {
             Event::Kubernetes(event) => ("kubernetes", Some(event.object)),
             Event::Alert { rule, .. } => ("alert", rule.map(|rule| rule.key().into())),
             Event::Operation(row) => ("operation", Some(row.id.0)),
+            Event::Unreadable => ("unreadable", None),
         };
         Self { at: at.rfc3339(), kind: kind.into(), subject, text }
     }

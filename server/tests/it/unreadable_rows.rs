@@ -1,0 +1,102 @@
+//! A stored row that this version can't read is counted and shown as unreadable, and hides no other row.
+
+use app::model::{EnsembleName, timestamp::HOUR};
+use serde_json::{Value, json};
+use server::{clock::Clock, store::TimelineRow};
+use sqlx::Executor;
+
+use crate::support::{
+    members::Members,
+    panel::{TestPanel, known, signed_in},
+    people::{program, somebody},
+    postgres::TestDatabase,
+};
+
+fn counted(panel: &TestPanel) -> Vec<String> {
+    let metrics = panel.panel.services.exposition();
+    let mut lines: Vec<_> = metrics.lines().filter_map(|line| line.strip_prefix("menagerie_unreadable_rows")).map(str::to_owned).collect();
+    lines.sort();
+    lines
+}
+
+async fn execute(database: &TestDatabase, statements: String) {
+    database.pool.execute(sqlx::AssertSqlSafe(statements)).await.unwrap();
+}
+
+fn column(page: &Value, field: &str) -> Vec<Value> {
+    page["items"].as_array().unwrap_or_else(|| panic!("{page}")).iter().map(|item| item[field].clone()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn timeline_shows_unreadable_rows_in_their_place() {
+    let (panel, database) = signed_in().await;
+    let address = known(&panel).await;
+    let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
+    let readable =
+        TimelineRow::alert(&name.to_string().parse().unwrap(), Clock.now().plus_ms(-HOUR / 6), None, app::model::alert::AlertEvent::Fired);
+    database.store.keep_timeline(&[readable]).await.unwrap();
+    let rows = format!(
+        r#"insert into timeline (ensemble, kind, key, at, body) values
+             ('{name}', 'event', 'a', date_trunc('second', now()) - interval '5 min', '{{"of_a_newer_version":{{}}}}'),
+             ('{name}', 'state', 'b', date_trunc('second', now()) - interval '15 min', '{{"at":');
+           insert into series (tier, ensemble, starts_at, ends_at, packed) values (0, '{name}', now() - interval '5 min', now() - interval '4 min', 'damaged')"#
+    );
+    execute(&database, rows).await;
+
+    let viewer = program(&panel, "viewer", "*").await;
+    assert_eq!(column(&viewer.get(&format!("{address}/timeline")).await.1, "kind"), ["unreadable", "alert", "unreadable"]);
+    let page = panel.get(&format!("{address}/timeline")).await.text().await.unwrap();
+    assert!(page.contains("Unreadable record"), "{page}");
+    assert_eq!(counted(&panel), [r#"{table="series"} 1"#, r#"{table="timeline"} 2"#], "each counts once, although it was read twice");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_administrators_get_a_banner_for_rows_that_lists_leave_out() {
+    let (panel, database) = signed_in().await;
+    let admin = program(&panel, "admin", "*").await;
+    assert_eq!(admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "readable"})).await.0, 201);
+    let banner = "Unreadable rows by table: alert (1), alert_delivery (1), alert_mute (1), alert_threshold (1).";
+    assert!(!panel.get("/").await.text().await.unwrap().contains("Unreadable rows"));
+    let rows = "insert into alert values ('a', 'test', now(), true, null, '{}');
+                insert into alert_delivery values ('d', now(), 1, '[]');
+                insert into alert_mute values ('m', now() + interval '1 hour', 'no JSON');
+                insert into alert_threshold values ('t', 't', '{\"rule\":\"of_a_newer_version\"}')";
+    execute(&database, rows.into()).await;
+
+    panel.panel.services.refresh_alerts().await.unwrap();
+    for list in ["/alerts/resolved", "/alert-deliveries"] {
+        assert_eq!(column(&admin.get(list).await.1, "id"), [""; 0], "{list}");
+    }
+    assert_eq!(column(&admin.get("/alert-mutes").await.1, "reason"), ["readable"]);
+    assert!(panel.get("/").await.text().await.unwrap().contains(banner));
+    assert_eq!(counted(&panel).len(), 4);
+    assert!(!somebody(&panel, "mei", "viewer", "*").await.read("/").await.contains("alert_mute"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_operations() {
+    let (panel, database) = signed_in().await;
+    let admin = program(&panel, "admin", "*").await;
+    let operation = |number: u8, action: &str| {
+        format!(
+            "insert into operation (id, cluster, namespace, ensemble, action, state, plan, steps, steps_done, steps_total, asked_by, reason, request_id, asked_at, started_at, ended_at)
+             values ('00000000-0000-7000-8000-00000000000{number}', 'test', 'orders', 'zk', '{action}', 'succeeded', '{{}}', '[{{}}]', 1, 1, 'mei', 'test', 'r', now(), now(), now());"
+        )
+    };
+    let newer_schema = "alter table operation drop constraint operation_action_check;
+        alter table audit_event drop constraint audit_event_action_check, disable trigger user;
+        update audit_event set action = 'adopt' where action = 'sign_in';";
+    let rows =
+        [(1, "restart"), (2, "restart"), (3, "adopt"), (4, "adopt"), (5, "restart")].map(|(number, action)| operation(number, action));
+    execute(&database, newer_schema.to_owned() + &rows.concat()).await;
+
+    let actions = column(&admin.get("/audit").await.1, "action");
+    assert!(actions.contains(&json!("unreadable")) && actions.contains(&json!("create_token")), "{actions:?}");
+    assert!(panel.get("/audit").await.text().await.unwrap().contains("Unreadable action"));
+
+    let first = admin.get("/operations?limit=2").await.1;
+    let second = admin.get(&format!("/operations?limit=2&cursor={}", first["next"].as_str().expect("a further page"))).await.1;
+    assert_eq!([column(&first, "id").len(), column(&second, "id").len()], [2, 1], "the pages go on past what can't be read");
+    assert_eq!(admin.get("/operations/00000000-0000-7000-8000-000000000001").await.0, 500, "its plan can't be read");
+    assert_eq!(counted(&panel), [r#"{table="audit_event"} 1"#, r#"{table="operation"} 3"#]);
+}
