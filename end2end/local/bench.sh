@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# bench.sh run | up | up_for_trees | measure [--only start,rest,lists,changes,znodes,trees,logs,history] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,znodes,trees,logs,history] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
 # beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
-# it away again; `up`, `measure` (as often as wanted) and `down` are its parts.
+# it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 RUN=$STATE/bench
@@ -10,10 +10,11 @@ LISTEN=${MENAGERIE_LISTEN:-127.0.0.1:8095}
 KWOK=$MENAGERIE_CACHE/kwok-$KWOK_VERSION
 CLIENTS=$MENAGERIE_CACHE/clients-k$KAZOO_VERSION-z$JAVA_CLIENT_VERSION
 export MENAGERIE_PROFILE=release
+SIZE=() LOG_LINES=100000
 . "$LOCAL/process.sh"
 
 kube() { "$LOCAL/node.sh" kubectl bench "$@"; }
-bench() { "$(binary menagerie-bench)" "$@"; }
+bench() { "$(binary menagerie-bench)" "${SIZE[@]}" "$@"; }
 
 # All that `measure --only trees` needs: no fleet.
 up_for_trees() {
@@ -22,10 +23,10 @@ up_for_trees() {
   . "$LOCAL/step.sh"
   ready_for_node
   step "Clients in Python and Java" clients
-  step "Panel and bench (cargo build --release)" build
+  step "Panel and bench (cargo build, $MENAGERIE_PROFILE)" build
   joined node
   step "Kubernetes node" node
-  step "A real ensemble with 520,000 znodes" znodes
+  step "A real ensemble and its znodes" znodes
   step "Postgres" "$LOCAL/postgres.sh" up bench
 }
 
@@ -34,7 +35,7 @@ up() {
   step "wrk" wrk
   step "KWOK $KWOK_VERSION from source" kwok
   step "KWOK and the farm of members" players
-  step "Fleet: 1,000 ensembles, 5,000 pods" bench fleet --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)"
+  step "Fleet" bench fleet --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)"
 }
 
 # `type -P` looks for a program: this function has the same name.
@@ -68,6 +69,7 @@ clients() {
 # Both in one go, so that they share their dependencies. The page itself is not needed: what is measured ends at the panel's socket.
 build() {
   cd "$REPO"
+  if [ "$MENAGERIE_PROFILE" = dev ]; then cargo build "${NATIVE_CRATES[@]}"; return; fi
   # Not erased, as in every release: see .cargo/config.toml.
   RUSTFLAGS='' MENAGERIE_PAGE='' cargo build --release -p menagerie -p menagerie-bench
 }
@@ -80,7 +82,7 @@ node() {
 players() {
   runs kwok || start kwok "$KWOK/kwok" --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --config "$KWOK/stages.yaml" --config "$REPO/end2end/bench/pods.yaml" \
     --manage-all-nodes=false --manage-nodes-with-annotation-selector=kwok.x-k8s.io/node=fake --node-lease-duration-seconds=40
-  runs farm || start farm "$(binary menagerie-bench)" farm ${NO_ADMIN_SERVERS:+--without-admin-servers}
+  runs farm || start farm "$(binary menagerie-bench)" "${SIZE[@]}" farm ${NO_ADMIN_SERVERS:+--without-admin-servers}
   until_ok 30 grep -q 'the farm answers' "$RUN/farm.log"
 }
 
@@ -92,10 +94,10 @@ znodes() {
   kube rollout status -n legacy statefulset/zk-single --timeout=180s
   bench znodes "$(zookeeper)"
 }
-# Before the server starts, its container prints 100,000 times what is logged when a session expires.
+# Before the server starts, its container prints LOG_LINES times what is logged when a session expires.
 long_log() {
   local line='2026-01-01 00:00:00,000 [myid:] - INFO  [SessionTracker:o.a.z.s.ZooKeeperServer@730] - Expiring session 0x1000%011d, timeout of 30000ms exceeded\n'
-  local args='["sh", "-c", "printf \"$0\" $(seq 100000) && exec zkServer.sh start-foreground", "'$line'"]'
+  local args='["sh", "-c", "printf \"$0\" $(seq '$LOG_LINES') && exec zkServer.sh start-foreground", "'$line'"]'
   kube patch -n legacy statefulset/zk-single -p '{"spec": {"template": {"spec": {"containers": [{"name": "zk", "args": '"$args"'}]}}}}'
 }
 zookeeper() { kube get service -n legacy zk-single -o 'jsonpath={.spec.clusterIP}:2181'; }
@@ -143,7 +145,12 @@ run() {
   measure
 }
 
+smoke() {
+  MENAGERIE_PROFILE=dev SIZE=(--smoke) LOG_LINES=2000
+  run
+}
+
 case ${1:-} in
-  run | up | up_for_trees | measure | down) "$@" ;;
+  run | smoke | up | up_for_trees | measure | down) "$@" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -3,8 +3,8 @@
 
 use std::net::Ipv4Addr;
 
-/// How many ensembles there are.
-pub const ENSEMBLES: u16 = 1_000;
+use crate::size::size;
+
 /// The members' client port, and their AdminServer's: not ZooKeeper's own, which a real server of this machine may have.
 pub const CLIENT_PORT: u16 = 12_181;
 pub const ADMIN_PORT: u16 = 18_080;
@@ -20,7 +20,7 @@ pub struct Ensemble(pub u16);
 impl Ensemble {
     /// All of them.
     pub fn all() -> impl Iterator<Item = Self> {
-        (0..ENSEMBLES).map(Self)
+        (0..size().ensembles).map(Self)
     }
 
     /// Five, three and seven members in turn: a thousand ensembles have five thousand.
@@ -87,7 +87,7 @@ impl Member {
         let [127, network, place, ordinal] = address.octets() else { return None };
         let number = u16::from(network).checked_sub(FIRST_NETWORK)? * PER_NETWORK + u16::from(place);
         let ensemble = Ensemble(number);
-        (number < ENSEMBLES && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
+        (number < size().ensembles && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
     }
 
     pub fn part(self) -> Part {

@@ -5,11 +5,12 @@ mod farm;
 mod fleet;
 mod measure;
 mod objects;
+mod size;
 mod znodes;
 
 use std::path::PathBuf;
 
-use clap::Parser;
+use clap::{Parser, Subcommand};
 
 /// Whatever went wrong: whoever runs this reads it and looks at the logs.
 type Failure = Box<dyn std::error::Error + Send + Sync>;
@@ -17,6 +18,15 @@ type Outcome<T = ()> = Result<T, Failure>;
 
 /// The figures of a panel with a thousand ensembles.
 #[derive(Debug, Parser)]
+struct Cli {
+    /// A small fleet and short measurements, whose figures mean nothing.
+    #[arg(long, global = true)]
+    smoke: bool,
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
 enum Command {
     /// Answers as every member of the fleet.
     Farm {
@@ -43,7 +53,11 @@ enum Command {
 async fn main() -> Outcome {
     // A second installation is refused, which is as good.
     drop(rustls::crypto::ring::default_provider().install_default());
-    match Command::parse() {
+    let cli = Cli::parse();
+    if cli.smoke {
+        size::choose_smoke();
+    }
+    match cli.command {
         Command::Farm { without_admin_servers } => farm::serve(!without_admin_servers).await,
         Command::Fleet { kubeconfig } => objects::make(&kubeconfig).await,
         Command::Znodes { zookeeper } => znodes::fill(&zookeeper).await,

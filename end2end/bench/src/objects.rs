@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use crate::{
     Failure, Outcome,
-    fleet::{ADMIN_PORT, CLIENT_PORT, ENSEMBLES, Ensemble},
+    fleet::{ADMIN_PORT, CLIENT_PORT, Ensemble},
 };
 
 const NODES: u16 = 50;
@@ -67,7 +67,7 @@ async fn until_all_run(sets: &Api<StatefulSet>) -> Outcome {
         let ready: i32 =
             sets.list(&ListParams::default().labels("instance")).await?.iter().filter_map(|s| s.status.as_ref()?.ready_replicas).sum();
         println!("{ready} pods run");
-        if ready >= 5 * i32::from(ENSEMBLES) {
+        if ready >= Ensemble::all().map(|ensemble| i32::from(ensemble.size())).sum() {
             return Ok(());
         }
         tokio::time::sleep(Duration::from_secs(3)).await;

@@ -2,32 +2,39 @@
 
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriter};
 
-use crate::Outcome;
+use crate::{Outcome, size::size};
 
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 /// Creates in one transaction: far below the megabyte that a request may have.
 const BATCH: usize = 1_000;
 
-/// The wide znodes with the number of their children.
-pub const WIDE: [(&str, usize); 2] = [("/wide-20k", 20_000), ("/wide-300k", 300_000)];
+/// The root of the tree.
+pub const TREE: &str = "/tree";
 
-/// A tree of 200,001 znodes, with the children of a znode at each depth: many small families, as Kafka's topics are.
-pub const TREE: (&str, [usize; 3]) = ("/tree", [500, 57, 6]);
-pub const TREE_ZNODES: usize = 1 + TREE.1[0] * (1 + TREE.1[1] * (1 + TREE.1[2]));
+/// Returns the wide znodes with the number of their children.
+pub fn wide() -> [(String, usize); 2] {
+    size().wide_znodes.map(|count| (format!("/wide-{count}"), count))
+}
+
+/// Returns the number of znodes in the tree.
+pub fn tree_znodes() -> usize {
+    let [branches, twigs, leaves] = size().tree;
+    1 + branches * (1 + twigs * (1 + leaves))
+}
 
 /// Makes the children that are not there yet.
 pub async fn fill(zookeeper: &str) -> Outcome {
     let client = Client::connect(zookeeper).await?;
-    for (parent, count) in WIDE {
+    for (parent, count) in &wide() {
         client.mkdir(parent, &PERSISTENT).await?;
         let there = client.list_children(parent).await?.len();
         // Batches are whole or absent, so what is missing starts at a batch's edge.
-        for start in (there..count).step_by(BATCH) {
-            batch(&client, parent, start..count.min(start + BATCH)).await?;
+        for start in (there..*count).step_by(BATCH) {
+            batch(&client, parent, start..(start + BATCH).min(*count)).await?;
         }
         println!("{parent} has {count} children");
     }
-    let (root, [branches, twigs, leaves]) = TREE;
+    let (root, [branches, twigs, leaves]) = (TREE, size().tree);
     client.mkdir(root, &PERSISTENT).await?;
     for branch in client.list_children(root).await?.len()..branches {
         let mut paths = vec![format!("{root}/branch-{branch:03}")];
@@ -42,7 +49,7 @@ pub async fn fill(zookeeper: &str) -> Outcome {
         }
         commit(writer).await?;
     }
-    println!("{root} has {TREE_ZNODES} znodes");
+    println!("{root} has {} znodes", tree_znodes());
     Ok(())
 }
 

@@ -19,47 +19,42 @@ use super::{
     process,
     report::{Report, median, percentile},
 };
-use crate::{Failure, Outcome, fleet::Ensemble, objects};
+use crate::{Failure, Outcome, fleet::Ensemble, objects, size::size};
 
-const STREAMS: usize = 200;
-const CHANGES: usize = 40;
 /// A new pod starts two seconds after the old one went (`pods.yaml`), and is asked at once.
 const BETWEEN: Duration = Duration::from_millis(1_730);
-const PATIENCE: Duration = Duration::from_millis(1_500);
+/// A row that takes longer fails the measurement.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let client = objects::client(&arguments.kubeconfig).await?;
+    let stream_count = size().streams;
     let (awaited, _) = watch::channel(String::new());
     let (told, mut heard) = mpsc::unbounded_channel();
     let mut streams = JoinSet::new();
-    for _ in 0..STREAMS {
+    for _ in 0..stream_count {
         streams.spawn(listen(visitor.visit("/events/fleet").await?, awaited.subscribe(), told.clone()));
     }
     sleep(Duration::from_secs(3)).await;
     let (used, began) = (process::processor(panel.pid())?, Instant::now());
-    let (mut delays, mut missed) = (Vec::new(), 0_u32);
-    for ensemble in shown(visitor).await?.into_iter().take(CHANGES) {
+    let mut delays = Vec::new();
+    for ensemble in shown(visitor).await?.into_iter().take(size().deleted_pods) {
         awaited.send_replace(ensemble.name());
         let changed_at = delete(&client, ensemble).await?;
-        let end = tokio::time::Instant::now() + PATIENCE;
-        for _ in 0..STREAMS {
-            match timeout_at(end, heard.recv()).await {
-                Ok(Some(at)) => delays.push(at_ms(at, changed_at)),
-                // It came later than that, or never: it counts as that late.
-                _ => {
-                    missed += 1;
-                    delays.push(PATIENCE.as_secs_f64() * 1_000.0);
-                }
-            }
+        let end = tokio::time::Instant::now() + TIMEOUT;
+        for arrived in 0..stream_count {
+            let Ok(Some(at)) = timeout_at(end, heard.recv()).await else {
+                return Err(format!("the row of {} reached {arrived} of {stream_count} streams within {TIMEOUT:?}", ensemble.name()).into());
+            };
+            delays.push(at_ms(at, changed_at));
         }
         awaited.send_replace(String::new());
         sleep(BETWEEN).await;
         while heard.try_recv().is_ok() {}
     }
     let busy = process::processor(panel.pid())?.saturating_sub(used).as_secs_f64() / began.elapsed().as_secs_f64();
-    report.told(&format!("a change in Kubernetes until its row arrives, {STREAMS} streams: median"), median(&mut delays), "ms");
-    report.below(&format!("the same, p99 of {} rows", delays.len()), percentile(&mut delays, 99), 200.0, "ms");
-    report.told(&format!("rows that did not arrive within {PATIENCE:?}"), f64::from(missed), "");
+    report.told(&format!("a change in Kubernetes until its row arrives, {stream_count} streams: median"), median(&mut delays)?, "ms");
+    report.below(&format!("the same, p99 of {} rows", delays.len()), percentile(&mut delays, 99)?, 200.0, "ms");
     report.told("processor meanwhile", busy * 100.0, "% of a core");
     Ok(())
 }
@@ -104,6 +99,8 @@ async fn listen(mut stream: Response, awaited: watch::Receiver<String>, told: mp
 fn suffers(event: &[u8], name: &str) -> bool {
     let Some(text) = std::str::from_utf8(event).ok().filter(|text| text.contains(name)) else { return false };
     let event: Value = text.strip_prefix("data:").and_then(|json| serde_json::from_str(json.trim()).ok()).unwrap_or_default();
-    let rows = event["value"]["rows"].as_array();
+    // A change of the order comes as the whole page, any other as rows (`app::model::live`).
+    let news = &event["news"]["page"];
+    let rows = news["rows"]["rows"].as_array().or(news["whole"]["rows"].as_array());
     rows.is_some_and(|rows| rows.iter().any(|row| row["name"]["name"] == name && row["health"] != "serves"))
 }

@@ -13,9 +13,9 @@ use super::{
     Arguments,
     panel::{self, Panel, Visitor},
     report::{Report, median, percentile},
-    rest, start,
+    start,
 };
-use crate::{Failure, Outcome, fleet::Ensemble};
+use crate::{Failure, Outcome, fleet::Ensemble, size::size};
 
 const HOUR_S: u64 = 3_600;
 const HOURS: u64 = 10 * 24;
@@ -37,7 +37,7 @@ const COPIES: &str = "
     vacuum analyze series, timeline;";
 const SIZE: &str = "select sum(pg_total_relation_size(oid)) from pg_class where relkind = 'r' and relname ~ '^(series_.|timeline)$'";
 const IS_AGED: &str = "select from series where tier < 3 and starts_at < now() - interval '8 days' having count(*) = 0";
-const IS_RECORDED: &str = "select from timeline where kind = 'state' having count(distinct ensemble) >= 1000";
+const IS_RECORDED: &str = "select from timeline where kind = 'state' having count(distinct ensemble) >= ";
 const EMPTY: &str = "truncate series, timeline;";
 
 /// On a panel of its own, which ages what it finds at its start.
@@ -47,7 +47,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     sql(&format!("{EMPTY} copy series (tier, ensemble, starts_at, ends_at, packed) from stdin;\n{}", ten_days(now / HOUR_S)?))?;
     let panel = Panel::start(arguments, panel::USUAL)?;
     start::until_judged(visitor).await?;
-    while sql(&format!("select exists ({IS_AGED}) and exists ({IS_RECORDED})"))? != "t" {
+    while sql(&format!("select exists ({IS_AGED}) and exists ({IS_RECORDED}{})", size().ensembles))? != "t" {
         if panel.started.elapsed() > Duration::from_secs(300) {
             return Err(Failure::from("the history was not aged and recorded within five minutes: see panel.log"));
         }
@@ -55,7 +55,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     }
     sql(COPIES)?;
     report.below("Postgres after a year of history", sql(SIZE)?.parse::<f64>()? / 1e9, 3.0, "GB");
-    tokio::time::sleep(rest::SETTLE.saturating_sub(panel.started.elapsed())).await;
+    tokio::time::sleep(size().settle.saturating_sub(panel.started.elapsed())).await;
     let mut times = Vec::new();
     for ensemble in Ensemble::all().step_by(10) {
         let (path, began) = (format!("/ensembles/bench/{}/{}/timeline?range=7d", ensemble.namespace(), ensemble.name()), Instant::now());
@@ -65,8 +65,8 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
             return Err(Failure::from(format!("{path} lacks charts")));
         }
     }
-    report.below("page with the charts of a week, median", median(&mut times), 50.0, "ms");
-    report.told("the same, 95th percentile", percentile(&mut times, 95), "ms");
+    report.below("page with the charts of a week, median", median(&mut times)?, 50.0, "ms");
+    report.told("the same, 95th percentile", percentile(&mut times, 95)?, "ms");
     sql(EMPTY).map(drop)
 }
 

@@ -15,10 +15,9 @@ use super::{
     process,
     report::Report,
 };
-use crate::Outcome;
+use crate::{Outcome, size::size};
 
 const ROUNDS: usize = 5;
-const SECONDS: u16 = 4;
 const CONNECTIONS: u16 = 16;
 /// The API server takes all of both cores with these.
 const CONNECTIONS_TO_API_SERVER: u16 = 4;
@@ -33,7 +32,7 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
         Ok((list, page))
     };
     let ((list, page), peak) = process::peak_while(panel.pid(), loads).await?;
-    let sets = load::run(&api_server(&arguments.kubeconfig)?, 2 * SECONDS).await?;
+    let sets = load::run(&api_server(&arguments.kubeconfig)?, 2 * size().load_s).await?;
     report.rate("list API, 100 rows, against the same bytes from memory", list, 0.5);
     report.rate("fleet page, 100 rows, against the same bytes from memory", page, 0.125);
     report.rate("list API, against listing the StatefulSets for each request", Pair { other: sets, ..list }, 100.0);
@@ -53,13 +52,16 @@ pub struct Pair {
 async fn beside(panel: &str, path: &str, header: &str, answer: Response) -> Outcome<Pair> {
     let content_type = answer.headers().get(CONTENT_TYPE).cloned().ok_or("an answer without a type")?;
     let bytes = answer.bytes().await?;
+    if !String::from_utf8_lossy(&bytes).contains("zk-0007") {
+        return Err(format!("{path} doesn't list the fleet").into());
+    }
     let target = |url| Target { url, headers: vec![header.to_owned()], connections: CONNECTIONS };
     let (panel, memory) = (target(format!("{panel}{path}")), target(baseline::serve(bytes, content_type).await?));
     load::run(&panel, 1).await?;
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for _ in 0..ROUNDS {
-        theirs.push(load::run(&memory, SECONDS).await?);
-        ours.push(load::run(&panel, SECONDS).await?);
+        theirs.push(load::run(&memory, size().load_s).await?);
+        ours.push(load::run(&panel, size().load_s).await?);
     }
     Ok(Pair { panel: load::middle(ours)?, other: load::middle(theirs)? })
 }

@@ -42,7 +42,8 @@ pub fn middle(mut loads: Vec<Load>) -> Outcome<Load> {
 
 fn read(text: &str) -> Option<Load> {
     let after = |word: &str| text.lines().find_map(|line| line.trim().strip_prefix(word)).map(str::trim);
-    Some(Load { per_second: after("Requests/sec:")?.parse().ok()?, p50_ms: ms(after("50%")?)?, p99_ms: ms(after("99%")?)? })
+    let per_second = after("Requests/sec:")?.parse().ok().filter(|rate| *rate > 0.0)?;
+    Some(Load { per_second, p50_ms: ms(after("50%")?)?, p99_ms: ms(after("99%")?)? })
 }
 
 /// `635.00us`, `2.91ms`, `1.20s`.

@@ -1,4 +1,4 @@
-//! A log of 100,000 lines, beside the same bytes as Kubernetes hands them out.
+//! A long log, beside the same bytes as Kubernetes hands them out.
 
 use std::time::Instant;
 
@@ -10,23 +10,23 @@ use super::{
     panel::Visitor,
     report::{Report, median},
 };
-use crate::{Failure, Outcome, objects};
+use crate::{Failure, Outcome, objects, size::size};
 
 const LOGS: &str = "/api/v1/ensembles/bench/legacy/zk-single/logs";
-const LINES: usize = 100_000;
 const ROUNDS: usize = 5;
 
 /// The first page, a search that has to read every line, and the download.
 pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
+    let lines = size().log_lines;
     let pods = Api::<Pod>::namespaced(objects::client(&arguments.kubeconfig).await?, "legacy");
-    let all = LogParams { tail_lines: Some(LINES as i64), timestamps: true, ..LogParams::default() };
-    for (figure, asked, least) in [("first page", "", 0), ("search", "?text=needle", 0), ("download", "/export?probes=true", LINES)] {
+    let all = LogParams { tail_lines: Some(lines as i64), timestamps: true, ..LogParams::default() };
+    for (figure, asked, least) in [("first page", "", 1), ("search", "?text=needle", 1), ("download", "/export?probes=true", lines)] {
         let (mut ours, mut theirs) = (Vec::new(), Vec::new());
         for _ in 0..ROUNDS {
             ours.push(timed(least, async { Ok(visitor.visit(&format!("{LOGS}{asked}")).await?.text().await?) }).await?);
-            theirs.push(timed(LINES, async { Ok(pods.logs("zk-single-0", &all).await?) }).await?);
+            theirs.push(timed(lines, async { Ok(pods.logs("zk-single-0", &all).await?) }).await?);
         }
-        report.times(&format!("100,000 log lines: {figure}, beside all of them from Kubernetes"), median(&mut ours), median(&mut theirs));
+        report.times(&format!("{lines} log lines: {figure}, beside all of them from Kubernetes"), median(&mut ours)?, median(&mut theirs)?);
     }
     Ok(())
 }

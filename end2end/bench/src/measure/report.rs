@@ -3,6 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use super::lists::Pair;
+use crate::Outcome;
 
 /// The lines so far.
 #[derive(Debug, Default)]
@@ -69,16 +70,16 @@ impl Display for Report {
     }
 }
 
-/// The middle value; of none, zero.
-pub fn median(values: &mut [f64]) -> f64 {
+/// Returns the middle value. Fails if there is none.
+pub fn median(values: &mut [f64]) -> Outcome<f64> {
     percentile(values, 50)
 }
 
-/// The value that so many percent do not exceed; of none, zero.
-pub fn percentile(values: &mut [f64], percent: usize) -> f64 {
+/// Returns the value that so many percent do not exceed. Fails if there is none.
+pub fn percentile(values: &mut [f64], percent: usize) -> Outcome<f64> {
     values.sort_by(f64::total_cmp);
-    let last = values.len().saturating_sub(1);
-    values.get((values.len() * percent / 100).min(last)).copied().unwrap_or_default()
+    let last = values.len().checked_sub(1).ok_or("nothing was measured")?;
+    Ok(values[(values.len() * percent / 100).min(last)])
 }
 
 #[cfg(test)]
@@ -88,7 +89,7 @@ mod tests {
     #[test]
     fn percentiles_are_of_the_values() {
         let mut values: Vec<f64> = (1..=200).rev().map(f64::from).collect();
-        assert_eq!((median(&mut values), percentile(&mut values, 99)), (101.0, 199.0));
-        assert_eq!(median(&mut []), 0.0);
+        assert_eq!((median(&mut values).unwrap(), percentile(&mut values, 99).unwrap()), (101.0, 199.0));
+        assert!(median(&mut []).is_err());
     }
 }

@@ -9,10 +9,7 @@ use super::{
     panel::{self, Panel, Visitor},
     report::{Report, median},
 };
-use crate::{
-    Failure, Outcome,
-    fleet::{ENSEMBLES, Ensemble},
-};
+use crate::{Failure, Outcome, fleet::Ensemble, size::size};
 
 const LOOK: Duration = Duration::from_millis(20);
 const TRIES: usize = 3;
@@ -23,13 +20,13 @@ pub async fn measure(mut panel: Panel, arguments: &Arguments, visitor: &Visitor,
     for _ in 0..TRIES {
         drop(panel);
         panel = Panel::start(arguments, panel::UNHURRIED)?;
-        until(visitor, "", |total| total >= u64::from(ENSEMBLES)).await?;
+        until(visitor, "", |total| total >= u64::from(size().ensembles)).await?;
         named.push(panel.started.elapsed().as_secs_f64());
         until_judged(visitor).await?;
         judged.push(panel.started.elapsed().as_secs_f64());
     }
-    report.below("start to the first answer with every ensemble", median(&mut named), 3.0, "s");
-    report.below("start until every ensemble is judged by its members' answers", median(&mut judged), 3.0, "s");
+    report.below("start to the first answer with every ensemble", median(&mut named)?, 3.0, "s");
+    report.below("start until every ensemble is judged by its members' answers", median(&mut judged)?, 3.0, "s");
     Ok(panel)
 }
 

@@ -17,7 +17,8 @@ use super::{
 };
 use crate::{
     Outcome,
-    znodes::{TREE, TREE_ZNODES, remove},
+    size::size,
+    znodes::{TREE, remove, tree_znodes},
 };
 
 /// Of what takes half a minute.
@@ -25,12 +26,12 @@ const TRIES: usize = 1;
 /// Of what takes a second.
 const SHORT_TRIES: usize = 9;
 const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
-/// Znodes that are imported, and those of one request, as the command sends them.
-const IMPORTED: usize = 100_000;
+/// The znodes of one request of an import, as the command sends them.
 const BATCH: usize = 1_000;
 
 pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
-    let (client, root) = (Client::connect(&arguments.zookeeper).await?, TREE.0);
+    let (client, root) = (Client::connect(&arguments.zookeeper).await?, TREE);
+    let (walked, added) = (tree_znodes(), size().imported_znodes);
     let mut times: [Vec<f64>; 8] = Default::default();
     let [searched, best, measured, exported, kazoo, java, imported, created] = &mut times;
     for _ in 0..SHORT_TRIES {
@@ -50,30 +51,41 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
         let (took, of_import) = peak_while(panel.pid(), import(visitor)).await?;
         imported.push(took);
         peaks = [peaks[0].max(of_export), peaks[1].max(of_import)];
+        let found = client.list_children("/imported").await?.len();
+        if found != added {
+            return Err(format!("the import created {found} znodes of {added}").into());
+        }
         remove(&client, "/imported").await?;
-        created.push(by_kazoo(arguments, &["create", "/created", &IMPORTED.to_string()]).await?);
+        created.push(by_kazoo(arguments, &["create", "/created", &added.to_string()]).await?);
         remove(&client, "/created").await?;
     }
-    let [searched, best, measured, exported, kazoo, java, imported, created] = times.map(|mut times| median(&mut times));
-    report.times(&format!("search through {TREE_ZNODES} znodes with data, against a bare walk by multi-reads"), searched, best);
+    let mut medians = [0.0; 8];
+    for (middle, times) in medians.iter_mut().zip(&mut times) {
+        *middle = median(times)?;
+    }
+    let [searched, best, measured, exported, kazoo, java, imported, created] = medians;
+    report.times(&format!("search through {walked} znodes with data, against a bare walk by multi-reads"), searched, best);
     report.times("the same, against a walk by the Java client", searched, java);
     report.times("the same, against a walk by kazoo", searched, kazoo);
     report.times("their export with ACLs, against the Java client's walk without", exported, java);
     report.times("their usage, against the bare walk", measured, best);
-    report.times(&format!("import of {IMPORTED} znodes, recorded, against creating them by kazoo"), imported, created);
+    report.times(&format!("import of {added} znodes, recorded, against creating them by kazoo"), imported, created);
     report.told("peak memory during the export", peaks[0], "MB");
     report.told("peak memory during the import", peaks[1], "MB");
     Ok(())
 }
 
-/// Every name and value is read, because nothing is found.
+/// Searches for the name of the last branch, so every name and value is read.
 async fn search(visitor: &Visitor) -> Outcome<f64> {
     let began = Instant::now();
-    let mut next = format!("{ENSEMBLE}/znode/find?path={}&text=nowhere-to-be-found", TREE.0);
+    let first = format!("{ENSEMBLE}/znode/find?path={TREE}&text=branch-{:03}", size().tree[0] - 1);
+    let (mut next, mut hits) = (first.clone(), 0);
     loop {
         let page: Value = visitor.ask(&next).await?.json().await?;
+        hits += page["items"].as_array().map_or(0, Vec::len);
         match page["next"].as_str() {
-            Some(cursor) => next = format!("{ENSEMBLE}/znode/find?path={}&text=nowhere-to-be-found&cursor={cursor}", TREE.0),
+            Some(cursor) => next = format!("{first}&cursor={cursor}"),
+            None if hits == 0 => return Err("the search didn't find the last branch".into()),
             None => return Ok(ms(began)),
         }
     }
@@ -81,7 +93,7 @@ async fn search(visitor: &Visitor) -> Outcome<f64> {
 
 async fn export(visitor: &Visitor) -> Outcome<f64> {
     let began = Instant::now();
-    let mut answer = visitor.ask(&format!("{ENSEMBLE}/znode/export?path={}", TREE.0)).await?;
+    let mut answer = visitor.ask(&format!("{ENSEMBLE}/znode/export?path={}", TREE)).await?;
     let mut lines = 0;
     while let Some(piece) = answer.chunk().await? {
         lines += piece.iter().filter(|byte| **byte == b'\n').count();
@@ -91,8 +103,9 @@ async fn export(visitor: &Visitor) -> Outcome<f64> {
 
 async fn import(visitor: &Visitor) -> Outcome<f64> {
     let began = Instant::now();
-    let mut paths =
-        std::iter::once("/imported".to_owned()).chain((0..IMPORTED).map(|index| format!("/imported/item-{index:06}"))).peekable();
+    let mut paths = std::iter::once("/imported".to_owned())
+        .chain((0..size().imported_znodes).map(|index| format!("/imported/item-{index:06}")))
+        .peekable();
     while paths.peek().is_some() {
         let znodes: Vec<Value> = paths.by_ref().take(BATCH).map(|path| json!({ "path": path, "text": "{\"retries\": 3}" })).collect();
         let asked = visitor.client.post(format!("{}{ENSEMBLE}/znode/import", visitor.url));
@@ -124,7 +137,7 @@ async fn seconds(program: &mut Command) -> Outcome<f64> {
 
 /// The time of something that must have met every znode.
 fn whole(znodes: usize, began: Instant) -> Outcome<f64> {
-    if znodes == TREE_ZNODES { Ok(ms(began)) } else { Err(format!("{znodes} znodes of {TREE_ZNODES}").into()) }
+    if znodes == tree_znodes() { Ok(ms(began)) } else { Err(format!("{znodes} znodes of {}", tree_znodes()).into()) }
 }
 
 fn ms(began: Instant) -> f64 {

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     Outcome,
-    znodes::{WIDE, stir},
+    znodes::{stir, wide},
 };
 
 const TRIES: usize = 9;
@@ -20,7 +20,7 @@ const ENSEMBLE: &str = "/ensembles/bench/legacy/zk-single";
 
 pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let client = Client::connect(&arguments.zookeeper).await?;
-    for (parent, count) in WIDE {
+    for (parent, count) in &wide() {
         let (mut names, mut fresh, mut known) = (Vec::new(), Vec::new(), Vec::new());
         for _ in 0..TRIES {
             stir(&client, parent).await?;
@@ -28,16 +28,16 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
             fresh.push(timed(page(visitor, parent)).await?);
             known.push(timed(page(visitor, parent)).await?);
         }
-        let names = median(&mut names);
-        report.times(&format!("first page of {count} znodes, against the names alone"), median(&mut fresh), names);
-        report.times("the same, names known", median(&mut known), names);
+        let names = median(&mut names)?;
+        report.times(&format!("first page of {count} znodes, against the names alone"), median(&mut fresh)?, names);
+        report.times("the same, names known", median(&mut known)?, names);
     }
     Ok(())
 }
 
 async fn page(visitor: &Visitor, parent: &str) -> Outcome {
-    visitor.visit(&format!("{ENSEMBLE}/znodes?path={parent}")).await?.bytes().await?;
-    Ok(())
+    let page = visitor.visit(&format!("{ENSEMBLE}/znodes?path={parent}")).await?.text().await?;
+    if page.contains("item-000000") { Ok(()) } else { Err(format!("the page of {parent} doesn't show its first child").into()) }
 }
 
 async fn timed(work: impl Future<Output = Outcome>) -> Outcome<f64> {

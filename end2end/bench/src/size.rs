@@ -1,0 +1,63 @@
+//! How large and how long a run is.
+
+use std::{sync::OnceLock, time::Duration};
+
+/// Every number that differs between a measurement and a smoke run.
+#[derive(Debug)]
+pub struct Size {
+    pub ensembles: u16,
+    /// The children of each of the two wide znodes.
+    pub wide_znodes: [usize; 2],
+    /// The children of a znode at each depth of the tree: many small families, as Kafka's topics are.
+    pub tree: [usize; 3],
+    pub imported_znodes: usize,
+    /// `bench.sh` writes that many.
+    pub log_lines: usize,
+    pub streams: usize,
+    pub deleted_pods: usize,
+    /// The length of one round of load, in seconds.
+    pub load_s: u16,
+    /// After this time every ensemble's configuration has been read, and the memory of the start is given back.
+    pub settle: Duration,
+    /// How long the server is watched at rest. History is written once a minute.
+    pub at_rest: Duration,
+}
+
+const FULL: Size = Size {
+    ensembles: 1_000,
+    wide_znodes: [20_000, 300_000],
+    tree: [500, 57, 6],
+    imported_znodes: 100_000,
+    log_lines: 100_000,
+    streams: 200,
+    deleted_pods: 40,
+    load_s: 4,
+    settle: Duration::from_secs(150),
+    at_rest: Duration::from_secs(60),
+};
+
+/// Just enough to show that every measurement still works.
+const SMOKE: Size = Size {
+    ensembles: 12,
+    wide_znodes: [300, 2_000],
+    tree: [4, 57, 6],
+    imported_znodes: 1_500,
+    log_lines: 2_000,
+    streams: 5,
+    deleted_pods: 3,
+    load_s: 1,
+    settle: Duration::ZERO,
+    at_rest: Duration::from_secs(3),
+};
+
+static IS_SMOKE: OnceLock<()> = OnceLock::new();
+
+/// Makes this process a smoke run.
+pub fn choose_smoke() {
+    IS_SMOKE.get_or_init(|| ());
+}
+
+/// Returns the size of this run.
+pub fn size() -> &'static Size {
+    if IS_SMOKE.get().is_some() { &SMOKE } else { &FULL }
+}
