@@ -18,6 +18,7 @@ spec:
     resources: {requests: {cpu: 20m, memory: 96Mi}, limits: {memory: 384Mi}}
     env: [{name: ZK_SERVER_HEAP, value: "96"}]
   config: {initLimit: 10, syncLimit: 5}
+  # The operator allows only exec probes, and its readiness probe is what gives a member its vote. So they run seldom, and never overlap.
   probes:
-    readinessProbe: {initialDelaySeconds: 3, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 3, successThreshold: 1}
-    livenessProbe: {initialDelaySeconds: 20, periodSeconds: 20, timeoutSeconds: 10, failureThreshold: 3}
+    readinessProbe: {initialDelaySeconds: 3, periodSeconds: 15, timeoutSeconds: 14, failureThreshold: 3, successThreshold: 1}
+    livenessProbe: {initialDelaySeconds: 600, periodSeconds: 600, timeoutSeconds: 10, failureThreshold: 3}

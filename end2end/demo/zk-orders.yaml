@@ -64,10 +64,7 @@ spec:
         - {name: ZK_SERVER_HEAP, value: "128"}
         ports: [{name: client, containerPort: 2181}, {name: server, containerPort: 2888}, {name: leader-election, containerPort: 3888}, {name: metrics, containerPort: 7000}]
         startupProbe: {tcpSocket: {port: client}, periodSeconds: 1, failureThreshold: 120}
-        readinessProbe:
-          exec: {command: [sh, -c, "echo ruok | nc -w 2 127.0.0.1 2181 | grep -q imok"]}
-          periodSeconds: 10
-          timeoutSeconds: 3
+        readinessProbe: {tcpSocket: {port: client}, periodSeconds: 10}
         resources: {requests: {cpu: 20m, memory: 128Mi}, limits: {memory: 384Mi}}
         volumeMounts: [{name: data, mountPath: /data}]
   volumeClaimTemplates:

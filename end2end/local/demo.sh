@@ -12,6 +12,7 @@ INDEX=${MENAGERIE_INDEX:-1}
 . "$LOCAL/process.sh"
 . "$REPO/end2end/demo/ensembles.sh"
 . "$REPO/end2end/demo/people.sh"
+. "$REPO/end2end/demo/own-ensemble.sh"
 
 node_of() { if [ "$DEMO" = demo ]; then echo "$1"; else echo "$DEMO-$1"; fi; }
 
@@ -57,6 +58,7 @@ panel_parts() {
   step "Postgres" database
   step "Panel" panel
   step "People: three, with different roles" people
+  if [ -z "${KUBECONFIG:-}" ]; then step "An ensemble that Menagerie creates" own_ensemble; fi
 }
 
 # rest: what nobody has to wait for. Pages work without their scripts, and the panel shows how the operators' ensembles come.
@@ -86,6 +88,7 @@ database() {
 
 panel() {
   [ -f "$RUN/password" ] || (umask 077 && openssl rand -base64 18 | tr '+/' '-_' >"$RUN/password")
+  [ -f "$RUN/key" ] || (umask 077 && openssl rand -hex 32 >"$RUN/key")
   (umask 077 && configuration >"$RUN/menagerie.toml")
   start panel "$(binary menagerie)" serve --config "$RUN/menagerie.toml"
   until_ok 60 panel_ready || { tail -n 20 "$RUN/panel.log"; return 1; }
@@ -97,6 +100,7 @@ configuration() {
 listen = "$LISTEN"
 database_url = "$("$LOCAL/postgres.sh" url "$DEMO" menagerie)"
 first_admin = { name = "admin", password_file = "$RUN/password" }
+encryption_key_file = "$RUN/key"
 session = { secure_cookie = false } # plain HTTP on loopback
 log = { format = "text" }
 T
@@ -141,7 +145,7 @@ farewell() {
   Three things to try:
   1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and the panel says what that means.
   2. Look at orders / zk-orders while you run   end2end/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
-  3. Create an ensemble, restart it (followers one by one, the leader last) and scale it from 3 to 5: each begins with a plan.
+  3. Open shop / zk-shop, which Menagerie created. Scale it from 3 to 5, or upgrade it to 3.9.4: each begins with a plan.
 
   Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.
 

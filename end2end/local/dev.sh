@@ -19,7 +19,7 @@ export MENAGERIE_TEST_KUBECONFIG="\$KUBECONFIG" MENAGERIE_TEST_NODE='$name'
 export DATABASE_URL='$("$LOCAL/postgres.sh" url "$name")'
 # images: docker.io/local/zookeeper:{${ZOOKEEPER_VERSIONS// /,}} with the official image's layout
 # and docker.io/local/pravega-zookeeper:{${ZOOKEEPER_VERSIONS// /,}} for the pravega operator, which runs in the namespace zookeeper-operator
-# OpenSaola's stand-in: cargo build --workspace --exclude frontend --bin saola-stand-in && end2end/stand-in/saola.sh up $name
+# OpenSaola's stand-in: cargo build -p menagerie -p saola-stand-in && end2end/stand-in/saola.sh up $name
 # then, an operator that it runs beside the other: end2end/stand-in/saola.sh operator $name middleware-operator zk-operator middleware-operator
 # a shell inside the node: end2end/local/node.sh in $name bash     kubectl: end2end/local/node.sh kubectl $name get pods -A
 T

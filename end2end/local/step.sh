@@ -19,16 +19,6 @@ step() {
   fi
 }
 
-# shown TITLE COMMAND...: the same, with the command's own output, for test runners.
-shown() {
-  local title=$1 began=$EPOCHREALTIME used
-  used=$(files_of "$title").used
-  shift
-  printf '\n== %s\n' "$title"
-  counted "$used" "$@" </dev/null || { printf '\n== FAILED: %s, after %.1f s\n' "$title" "$(seconds_since "$began")" >&2; return 1; }
-  printf '== %s: %s\n' "$title" "$(took "$began" "$used")"
-}
-
 # counted FILE COMMAND...: how long the command computed, in seconds of one processor, is written into the file. A shell of its own counts what it waited
 # for, and not what runs beside.
 counted() {

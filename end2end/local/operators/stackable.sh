@@ -11,7 +11,8 @@ esac
 version=${ZOOKEEPER_VERSIONS##* }
 kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }
 cluster() { kubectl get "zookeeperclusters.zookeeper.stackable.tech/$name" -n "$namespace" "$@"; }
-filled() { sed "s/@NAMESPACE@/$namespace/g; s/@NAME@/$name/g; s/@VERSION@/$version/g; s/@UID@/${uid:-}/g" "$LOCAL/operators/stackable-$1.yaml"; }
+# A TCP probe takes the place of the operator's exec probe, whose processes pile up on a busy machine.
+filled() { sed "s/readinessProbe: .*/readinessProbe: {tcpSocket: {port: 2181}, periodSeconds: 5}/; s/@NAMESPACE@/$namespace/g; s/@NAME@/$name/g; s/@VERSION@/$version/g; s/@UID@/${uid:-}/g" "$LOCAL/operators/stackable-$1.yaml"; }
 
 # available TRUE_OR_FALSE: the one condition that the operator keeps.
 available() {
