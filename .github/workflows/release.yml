@@ -1,0 +1,99 @@
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  version:
+    name: The tag is the version
+    runs-on: ubuntu-24.04
+    outputs:
+      version: ${{ steps.version.outputs.version }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: version
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          grep -qxF "version = \"$version\"" Cargo.toml
+          grep -qxF "version: $version" deploy/chart/Chart.yaml
+          grep -qxF "appVersion: $version" deploy/chart/Chart.yaml
+          echo "version=$version" >>"$GITHUB_OUTPUT"
+
+  linux:
+    name: Archive, Debian package, image and chart
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    # An older C library than the runner's, so that the program runs on more systems.
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - run: end2end/local/packages.sh && end2end/local/wasm.sh && end2end/local/tools.sh npm
+      - run: make dist
+      - uses: actions/upload-artifact@v4
+        with:
+          name: linux
+          path: dist
+
+  macos:
+    name: Archive for macOS on ${{ matrix.machine }}
+    needs: version
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 180
+    strategy:
+      matrix:
+        include:
+          - { runner: macos-15, machine: arm64 }
+          - { runner: macos-15-intel, machine: amd64 }
+    env:
+      NAME: menagerie-${{ needs.version.outputs.version }}-macos-${{ matrix.machine }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: dtolnay/rust-toolchain@1.95.0
+        with:
+          targets: wasm32-unknown-unknown
+      - name: Build
+        # Empty flags, as for every release: see .cargo/config.toml.
+        run: |
+          RUSTFLAGS='' cargo build --release --locked -p menagerie
+          mkdir -p "$NAME" dist
+          cp target/release/menagerie LICENSE docs/install.md "$NAME"
+          tar -czf "dist/$NAME.tar.gz" "$NAME"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos-${{ matrix.machine }}
+          path: dist
+
+  publish:
+    needs: [version, linux, macos]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+      packages: write
+    env:
+      VERSION: ${{ needs.version.outputs.version }}
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          path: dist
+          merge-multiple: true
+      - name: Push the image and the chart
+        run: |
+          repository=ghcr.io/${GITHUB_REPOSITORY,,}
+          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          skopeo copy "oci-archive:dist/menagerie-$VERSION-image-amd64.tar" "docker://$repository:$VERSION"
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          helm push "dist/menagerie-$VERSION.tgz" "oci://$repository/charts"
+      - name: Create the release
+        working-directory: dist
+        run: |
+          sha256sum -- menagerie* >SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./*
