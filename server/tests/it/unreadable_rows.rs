@@ -1,6 +1,9 @@
 //! A stored row that this version can't read is counted and shown as unreadable, and hides no other row.
 
+use std::{collections::BTreeSet, io::Write};
+
 use app::model::{EnsembleName, timestamp::HOUR};
+use flate2::{Compression, write::DeflateEncoder};
 use serde_json::{Value, json};
 use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
@@ -99,4 +102,22 @@ async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_oper
     assert_eq!([column(&first, "id").len(), column(&second, "id").len()], [2, 1], "the pages go on past what can't be read");
     assert_eq!(admin.get("/operations/00000000-0000-7000-8000-000000000001").await.0, 500, "its plan can't be read");
     assert_eq!(counted(&panel), [r#"{table="audit_event"} 1"#, r#"{table="operation"} 3"#]);
+}
+
+#[tokio::test]
+async fn aging_keeps_rows_that_it_cannot_read() {
+    let database = TestDatabase::new().await;
+    let of_a_newer_version = {
+        let mut packed = DeflateEncoder::new(Vec::new(), Compression::default());
+        packed.write_all(&rmp_serde::to_vec(&(10_000, [(200, 1, [1, 2, 3, 4, 5, 6])])).unwrap()).unwrap();
+        packed.finish().unwrap()
+    };
+    let rows = [b"damaged".to_vec(), of_a_newer_version];
+    let insert = "insert into series (tier, ensemble, starts_at, ends_at, packed)
+                  select 0, 'test/orders/zk', at, at + interval '1 min', unnest($1::bytea[]) from date_trunc('hour', now() - interval '9 days') as at";
+    sqlx::query(insert).bind(&rows[..]).execute(&database.pool).await.unwrap();
+
+    database.store.age_history(Clock.now()).await.unwrap();
+    let kept: Vec<Vec<u8>> = sqlx::query_scalar("select packed from series where tier = 3").fetch_all(&database.pool).await.unwrap();
+    assert_eq!(BTreeSet::from_iter(kept), BTreeSet::from(rows));
 }

@@ -38,20 +38,22 @@ impl PackedSeries {
         Some(Self { span: series.span(), bytes })
     }
 
-    /// Nothing where it is damaged. Metrics of a later release are left out.
-    pub(super) fn unpack(&self) -> Option<Series> {
+    /// Returns the series, and whether it is complete: metrics of a later release are left out. Nothing where it is damaged.
+    pub(super) fn unpack(&self) -> Option<(Series, bool)> {
         let mut plain = Vec::new();
         DeflateDecoder::new(&self.bytes[..]).read_to_end(&mut plain).ok()?;
         let rest = &mut &plain[..];
         read_array_len(rest).ok().filter(|fields| *fields == 2)?;
         let step_ms = read_int(rest).ok().filter(|step_ms| *step_ms >= 1_000)?;
         let mut series = Series::new(self.span.start, self.span.end.ms() - self.span.start.ms(), step_ms);
-        for _ in 0..read_array_len(rest).ok()? {
+        let lines = read_array_len(rest).ok()?;
+        for _ in 0..lines {
             read_array_len(rest).ok().filter(|fields| *fields == 3)?;
             let (metric, myid, values) = (read_int::<usize, _>(rest).ok()?, read_int(rest).ok()?, read_values(rest)?);
             series.lines.extend(Metric::ALL.get(metric).map(|&metric| Line { metric, myid, values }));
         }
-        Some(series)
+        let is_complete = series.lines.len() == lines as usize;
+        Some((series, is_complete))
     }
 }
 
@@ -96,7 +98,7 @@ mod tests {
                 series.note(metric, random.random_range(0..3), at, [0, u32::MAX, random.random()][random.random_range(0..3)]);
             }
             let mut packed = PackedSeries::of(&series).unwrap();
-            assert_eq!(packed.unpack(), Some(series));
+            assert_eq!(packed.unpack(), Some((series, true)));
             packed.bytes.truncate(packed.bytes.len() / 2);
             assert_eq!(packed.unpack(), None);
         }

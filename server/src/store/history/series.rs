@@ -25,6 +25,7 @@ const MERGES: [Merge; 3] = [
     Merge { tier: 1, span: DAY, step: MINUTE, age: DAY },
     Merge { tier: 2, span: DAY, step: 10 * MINUTE, age: 7 * DAY },
 ];
+const LAST_TIER: i16 = 3;
 const KEPT: i64 = 366 * DAY;
 /// Rows that one statement deletes.
 const AT_ONCE: i64 = 2_000;
@@ -61,7 +62,7 @@ impl Store {
             empty.from.to_datetime(),
             empty.span().end.to_datetime(),
         );
-        Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await)
+        Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await.0)
     }
 
     /// Merges what has aged, and deletes what is over a year old. That cannot be undone, so of two clocks the earlier one counts.
@@ -107,13 +108,16 @@ impl Store {
                 from,
                 to,
             );
-            if let Some(packed) = PackedSeries::of(&self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await) {
+            let (series, unreadable) = self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await;
+            let merged = PackedSeries::of(&series).map(|packed| (merge.tier + 1, packed));
+            // What this version can't read is kept as it is, where nothing is merged any more.
+            for (tier, packed) in merged.into_iter().chain(unreadable.into_iter().map(|packed| (LAST_TIER, packed))) {
                 let row = sqlx::query!(
                     "insert into series (tier, ensemble, starts_at, ends_at, packed) values ($1, $2, $3, $4, $5)",
-                    merge.tier + 1,
+                    tier,
                     oldest.ensemble,
-                    from,
-                    to,
+                    packed.span.start.to_datetime(),
+                    packed.span.end.to_datetime(),
                     packed.bytes,
                 );
                 row.execute(&mut *tx).await?;
@@ -123,15 +127,21 @@ impl Store {
         .await
     }
 
-    /// A row that is damaged leaves a gap.
-    async fn merged(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> Series {
+    /// Merges rows into a series. Also returns those that could not be read completely, which leave a gap.
+    async fn merged(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> (Series, Vec<PackedSeries>) {
+        let mut unreadable = Vec::new();
         for Row { starts_at, ends_at, packed } in rows {
-            match (PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed }).unpack() {
-                Some(other) => series.merge(&other),
-                None => self.unreadable.record("series", format_args!("{ensemble} at {starts_at}"), "the packed values are damaged"),
+            let packed = PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed };
+            let unpacked = packed.unpack();
+            if let Some((other, _)) = &unpacked {
+                series.merge(other);
+            }
+            if !unpacked.is_some_and(|(_, is_complete)| is_complete) {
+                self.unreadable.record("series", format_args!("{ensemble} at {starts_at}"), "it is damaged, or has an unknown metric");
+                unreadable.push(packed);
             }
             tokio::task::yield_now().await;
         }
-        series
+        (series, unreadable)
     }
 }
