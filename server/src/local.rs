@@ -14,7 +14,7 @@ use std::{
 use clap::Args;
 use secrecy::SecretString;
 
-use self::folder::Folder;
+use self::{folder::Folder, postgres::Purpose};
 use crate::{
     cluster,
     config::{CargoLeptos, ClusterConfig, Config},
@@ -53,7 +53,7 @@ pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
         site_root: Some(leptos.site_root),
         ..Config::for_one_person(leptos.listen, database_url, clusters)
     };
-    report(async { serve_from(Folder::at(Path::new(".local/leptos"))?, clusters, configure, false).await }.await)
+    report(async { serve_from(Folder::at(Path::new(".local/leptos"))?, Purpose::Development, clusters, configure, false).await }.await)
 }
 
 fn report(result: Result<ExitCode, String>) -> ExitCode {
@@ -67,17 +67,25 @@ async fn start(local: &Local) -> Result<ExitCode, String> {
     let clusters = cluster::of_kubeconfigs()?;
     let folder = Folder::open()?;
     let listen = local.listen.map_or_else(free, Ok)?;
-    serve_from(folder, clusters, |database_url, clusters| Config::for_one_person(listen, database_url, clusters), !local.no_browser).await
+    serve_from(
+        folder,
+        Purpose::Laptop,
+        clusters,
+        |database_url, clusters| Config::for_one_person(listen, database_url, clusters),
+        !local.no_browser,
+    )
+    .await
 }
 
 /// Starts the folder's Postgres, and serves with the configuration that `configure` makes of its URL.
 async fn serve_from(
     folder: Folder,
+    purpose: Purpose,
     clusters: Vec<ClusterConfig>,
     configure: impl FnOnce(SecretString, Vec<ClusterConfig>) -> Config,
     is_seen: bool,
 ) -> Result<ExitCode, String> {
-    let postgres = postgres::Postgres::start(&folder).await?;
+    let postgres = postgres::Postgres::start(&folder, purpose).await?;
     println!("{} kept in {}. Ctrl-C ends it.", counted(clusters.len()), folder.path().display());
     let mut config = configure(postgres.url(), clusters);
     config.encryption_key_file = Some(folder.key()?);

@@ -1,8 +1,9 @@
 //! A Postgres of the panel's own, from the programs on the machine: no port, one socket, and nobody else in it.
 
 use std::{
-    fs, io,
-    os::unix::fs::chown,
+    fs::{self, Permissions},
+    io,
+    os::unix::fs::{PermissionsExt, chown},
     path::{Path, PathBuf},
     process::Stdio,
 };
@@ -25,8 +26,17 @@ const HIDDEN: [(&str, &str); 5] = [
 const ADVICE: &str = "no Postgres is installed here, and the panel keeps accounts and history in one. `apt install postgresql`, `dnf install postgresql-server` or \
                       `brew install postgresql` brings it; nothing else has to be set up";
 
-/// The user that Postgres runs as in place of root, which it refuses. Development containers often have no other.
+/// The user that Postgres runs as in place of root, which it refuses.
 const NOBODY: u32 = 65_534;
+
+/// Who the Postgres is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    /// `menagerie local`.
+    Laptop,
+    /// `cargo leptos`. It also takes the programs that `make test` fetched, and runs as root, often the only user of a development container.
+    Development,
+}
 
 /// One that runs.
 pub(super) struct Postgres {
@@ -34,15 +44,20 @@ pub(super) struct Postgres {
     data: PathBuf,
     /// Its path is short, as a socket's has to be.
     socket: TempDir,
+    runs_as_nobody: bool,
 }
 
 impl Postgres {
     /// Makes it where there is none yet, and starts it.
-    pub(super) async fn start(folder: &Folder) -> Result<Self, String> {
-        let programs = programs().ok_or(ADVICE)?;
-        let socket = tempfile::Builder::new().prefix("menagerie").tempdir().map_err(|error| format!("could not make a folder: {error}"))?;
-        let this = Self { programs, data: folder.path().join("postgres"), socket };
-        if is_root() {
+    pub(super) async fn start(folder: &Folder, purpose: Purpose) -> Result<Self, String> {
+        let fetched = || std::path::absolute(".local/bin").ok().filter(|folder| purpose == Purpose::Development && has_programs(folder));
+        let programs = programs().or_else(fetched).ok_or(ADVICE)?;
+        // Any user who can reach the socket is the superuser.
+        let socket = tempfile::Builder::new().prefix("menagerie").permissions(Permissions::from_mode(0o700)).tempdir();
+        let socket = socket.map_err(|error| format!("could not make a folder: {error}"))?;
+        let runs_as_nobody = purpose == Purpose::Development && rustix::process::geteuid().is_root();
+        let this = Self { programs, data: folder.path().join("postgres"), socket, runs_as_nobody };
+        if runs_as_nobody {
             this.hand_over_folders().map_err(|error| format!("could not prepare {}: {error}", this.data.display()))?;
         }
         if !this.data.join("PG_VERSION").exists() {
@@ -50,7 +65,7 @@ impl Postgres {
         }
         // One that a panel left behind when it was killed is taken over: its socket is elsewhere.
         let _ = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await;
-        let log = if is_root() { &this.data } else { folder.path() }.join("postgres.log");
+        let log = if runs_as_nobody { &this.data } else { folder.path() }.join("postgres.log");
         let options = format!("-c listen_addresses='' -c unix_socket_directories='{}' -c max_connections=40", this.socket.path().display());
         this.run("pg_ctl", &["start", "--wait", "--log", &log.display().to_string(), "--options", &options])
             .await
@@ -68,15 +83,18 @@ impl Postgres {
         }
     }
 
+    /// Data that exists keeps its owner.
     fn hand_over_folders(&self) -> io::Result<()> {
-        fs::create_dir_all(&self.data)?;
-        chown(&self.data, Some(NOBODY), Some(NOBODY))?;
+        if !self.data.exists() {
+            fs::create_dir(&self.data)?;
+            chown(&self.data, Some(NOBODY), Some(NOBODY))?;
+        }
         chown(self.socket.path(), Some(NOBODY), Some(NOBODY))
     }
 
     async fn run(&self, program: &str, arguments: &[&str]) -> Result<(), String> {
         let mut command = Command::new(self.programs.join(program));
-        if is_root() {
+        if self.runs_as_nobody {
             command.uid(NOBODY).gid(NOBODY).current_dir("/");
         }
         // In a group of its own: Ctrl-C is for the panel, which ends first.
@@ -87,13 +105,13 @@ impl Postgres {
     }
 }
 
-fn is_root() -> bool {
-    rustix::process::geteuid().is_root()
+fn has_programs(folder: &Path) -> bool {
+    ["initdb", "pg_ctl", "postgres"].iter().all(|program| folder.join(program).is_file())
 }
 
 /// The folder with the newest of them.
 fn programs() -> Option<PathBuf> {
-    let has_all = |folder: &PathBuf| ["initdb", "pg_ctl", "postgres"].iter().all(|program| folder.join(program).is_file());
+    let has_all = |folder: &PathBuf| has_programs(folder);
     program_folders().into_iter().find(has_all).or_else(|| {
         let versions = HIDDEN.iter().flat_map(|(folder, below)| below_each(Path::new(folder), below));
         versions.filter(has_all).max_by_key(|folder| number(folder))
