@@ -101,3 +101,50 @@ fn configured(config: Result<Config, ConfigError>) -> Result<Config, ExitCode> {
         ExitCode::from(2)
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    /// Describes a command and those below it, one line for each command and argument. Help texts may change, and are left out.
+    fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
+        lines.insert(path.to_owned());
+        lines.extend(command.get_all_aliases().map(|alias| format!("{path} alias={alias}")));
+        for (index, argument) in command.get_arguments().filter(|argument| argument.is_positional()).enumerate() {
+            describe_argument(&format!("{path} #{}", index + 1), argument, lines);
+        }
+        for argument in command.get_arguments() {
+            let names = argument
+                .get_long()
+                .map(|long| format!("--{long}"))
+                .into_iter()
+                .chain(argument.get_short().map(|short| format!("-{short}")));
+            names.for_each(|name| describe_argument(&format!("{path} {name}"), argument, lines));
+        }
+        for below in command.get_subcommands() {
+            describe(&format!("{path} {}", below.get_name()), below, lines);
+        }
+    }
+
+    fn describe_argument(name: &str, argument: &clap::Arg, lines: &mut BTreeSet<String>) {
+        let required = if argument.is_required_set() { " required" } else { "" };
+        let global = if argument.is_global_set() { " global" } else { "" };
+        lines.insert(format!("{name} {:?}{required}{global}", argument.get_action()));
+        lines.extend(argument.get_env().map(|variable| format!("{name} env={}", variable.display())));
+        lines.extend(argument.get_default_values().iter().map(|value| format!("{name} default={}", value.display())));
+        if argument.get_action().takes_values() {
+            lines.extend(argument.get_possible_values().iter().map(|value| format!("{name} value={}", value.get_name())));
+        }
+    }
+
+    #[test]
+    fn commands_and_flags_are_the_released_ones() {
+        let mut today = BTreeSet::new();
+        describe("menagerie", &Cli::command(), &mut today);
+        let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt").unwrap().lines().map(str::to_owned).collect();
+        assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released, and gone or changed");
+        assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/flags.txt");
+    }
+}

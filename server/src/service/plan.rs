@@ -206,3 +206,15 @@ pub(super) fn sealed(mut plan: Plan) -> Plan {
     plan.fingerprint = hex::encode(Sha256::digest(essence));
     plan
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// During a rolling upgrade one version shows a plan and another confirms it.
+    #[test]
+    fn fingerprint_is_the_one_that_the_released_build_computed() {
+        let released: Plan = serde_json::from_str(&std::fs::read_to_string("tests/golden/plan.json").unwrap()).unwrap();
+        assert_eq!(sealed(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint, released.fingerprint);
+    }
+}

@@ -1,0 +1,188 @@
+//! Stored JSON keeps its names and shapes (`tests/golden/stored`).
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+};
+
+use app::model::{
+    Role, Verb,
+    access::{AccountKind, Scheme},
+    action::ActionKind,
+    alert::{Alert, Delivery, Mute, Threshold},
+    audit::{AuditAction, AuditResult},
+    backup::BackupState,
+    operation::{OperationState, OperationWish, StepRecord, Trouble},
+    past::PastState,
+    plan::Plan,
+    series::{Metric, ROLES},
+    timeline::Event,
+    znode::usage::Usage,
+};
+use serde::{Serialize, de::DeserializeOwned};
+use serde_json::{Value, json};
+use server::{observed::Committed, zk::znodes::Write};
+
+use super::differences;
+use crate::support::environment::repository;
+
+type RoundTrip = fn(&Value) -> serde_json::Result<Value>;
+
+fn round_trip<T: Serialize + DeserializeOwned>(stored: &Value) -> serde_json::Result<Value> {
+    serde_json::to_value(T::deserialize(stored)?)
+}
+
+/// Every type that is stored as JSON, with the name of its file.
+const FORMATS: [(&str, RoundTrip); 12] = [
+    ("alert", round_trip::<Alert>),
+    ("alert-delivery", round_trip::<Delivery>),
+    ("alert-mute", round_trip::<Mute>),
+    ("alert-threshold", round_trip::<Threshold>),
+    ("ensemble-configuration", round_trip::<Committed>),
+    ("operation-failure", round_trip::<Trouble>),
+    ("operation-plan", round_trip::<Plan>),
+    ("operation-step", round_trip::<StepRecord>),
+    ("timeline-event", round_trip::<Event>),
+    ("timeline-state", round_trip::<PastState>),
+    ("znode-undo", round_trip::<Write>),
+    ("znode-usage", round_trip::<Usage>),
+];
+
+struct Sample {
+    /// The file and the line.
+    origin: String,
+    value: Value,
+    /// The part of the value that this line is about.
+    pointer: String,
+    round_trip: RoundTrip,
+}
+
+fn read_golden(file: &str) -> String {
+    fs::read_to_string(repository("server/tests/golden/stored").join(file)).unwrap()
+}
+
+fn samples() -> Vec<Sample> {
+    let mut samples = Vec::new();
+    for (name, round_trip) in FORMATS {
+        let lines: Vec<(String, Value)> =
+            read_golden(&format!("{name}.jsonl")).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        for (index, (pointer, part)) in lines.iter().enumerate() {
+            let value = replaced(&lines[0].1, pointer, part.clone());
+            samples.push(Sample { origin: format!("{name}.jsonl:{}", index + 1), value, pointer: pointer.clone(), round_trip });
+        }
+    }
+    samples
+}
+
+fn replaced(value: &Value, pointer: &str, part: Value) -> Value {
+    let mut value = value.clone();
+    *value.pointer_mut(pointer).unwrap() = part;
+    value
+}
+
+/// A string or an object's key, which may be the name of a variant.
+struct Name {
+    text: String,
+    /// The place of the string or the object.
+    pointer: String,
+    /// The whole value, with `?` in its place.
+    without: Value,
+}
+
+/// Lists the names at and below a pointer.
+fn names(whole: &Value, pointer: &str) -> Vec<Name> {
+    match whole.pointer(pointer).unwrap() {
+        Value::String(text) => vec![Name { text: text.clone(), pointer: pointer.into(), without: replaced(whole, pointer, json!("?")) }],
+        Value::Array(items) => (0..items.len()).flat_map(|index| names(whole, &format!("{pointer}/{index}"))).collect(),
+        Value::Object(fields) => {
+            let mut found = Vec::new();
+            for (key, value) in fields {
+                let mut renamed = fields.clone();
+                renamed.remove(key);
+                renamed.insert("?".into(), value.clone());
+                found.push(Name { text: key.clone(), pointer: pointer.into(), without: replaced(whole, pointer, renamed.into()) });
+                found.extend(names(whole, &format!("{pointer}/{key}")));
+            }
+            found
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Lists the variants that no sample has, of every enum that a sample has.
+///
+/// Serde's error for an unknown variant lists the known ones. So replacing each name by `?` finds the enums, however they are tagged or nested.
+fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
+    let mut covered: BTreeMap<(Vec<String>, bool), BTreeSet<String>> = BTreeMap::new();
+    for sample in samples {
+        let error_of = |value: &Value| (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default();
+        for name in names(&sample.value, &sample.pointer) {
+            if let Some(expected) = error_of(&name.without).strip_prefix("unknown variant `?`") {
+                let variants = expected.split('`').skip(1).step_by(2).map(str::to_owned).collect();
+                // Tells `Intent` from `ActionKind`, which have the same variants.
+                let is_tag = error_of(&replaced(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
+                covered.entry((variants, is_tag)).or_default().insert(name.text);
+            }
+        }
+    }
+    covered.into_iter().flat_map(|((variants, _), seen)| variants.into_iter().filter(move |variant| !seen.contains(variant))).collect()
+}
+
+#[test]
+fn every_sample_is_read_and_written_back_unchanged() {
+    let mut faults = Vec::new();
+    for Sample { origin, value, round_trip, .. } in samples() {
+        match round_trip(&value) {
+            Ok(written) => faults.extend(differences(&value, &written, &[]).into_iter().map(|fault| format!("{origin}: {fault}"))),
+            Err(error) => faults.push(format!("{origin}: {error}")),
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn every_stored_variant_has_a_sample() {
+    assert_eq!(variants_without_sample(&samples()), [""; 0], "add a line for each to tests/golden/stored");
+}
+
+#[test]
+fn variant_without_a_sample_is_found() {
+    // One of an externally tagged enum, and one of an internally tagged one.
+    let is_left_out = |sample: &Sample| {
+        let part = sample.value.pointer(&sample.pointer).unwrap();
+        part == "SingleMember" || part["action"] == "scale"
+    };
+    let fewer: Vec<_> = samples().into_iter().filter(|sample| !is_left_out(sample)).collect();
+    assert_eq!(BTreeSet::from_iter(variants_without_sample(&fewer)), BTreeSet::from(["SingleMember".into(), "scale".into()]));
+}
+
+#[test]
+fn every_stored_field_has_a_sample() {
+    let samples = samples();
+    let names_in = |value: &Value, pointer: &str| names(value, pointer).into_iter().map(|name| name.text);
+    let known: BTreeSet<_> = samples.iter().flat_map(|sample| names_in(&sample.value, &sample.pointer)).collect();
+    let written: BTreeSet<_> =
+        samples.iter().flat_map(|sample| names_in(&(sample.round_trip)(&sample.value).unwrap(), &sample.pointer)).collect();
+    assert_eq!(written.difference(&known).collect::<Vec<_>>(), [""; 0], "add a line with each to tests/golden/stored");
+}
+
+#[test]
+fn words_and_numbers_in_columns_are_the_released_ones() {
+    let mut today = BTreeSet::new();
+    let mut add = |column: &str, keys: &[&str]| today.extend(keys.iter().map(|key| format!("{column} {key}")));
+    add("account.kind", &AccountKind::ALL.map(AccountKind::key));
+    add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
+    add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
+    add("backup.state", &[BackupState::Running, BackupState::Done, BackupState::Failed { why: String::new() }].map(|state| state.key()));
+    add("operation.action", &ActionKind::ALL.map(ActionKind::key));
+    add("operation.state", &OperationState::ALL.map(OperationState::key));
+    add("operation.wish", &OperationWish::ALL.map(OperationWish::key));
+    add("role_binding.role", &Role::ALL.map(Role::key));
+    add("zookeeper_credential.scheme", &Scheme::ALL.map(Scheme::key));
+    add("zookeeper_credential.used_for", &Verb::ALL.map(Verb::key));
+    today.extend(Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))));
+    today.extend(ROLES.iter().enumerate().map(|(number, role)| format!("series.role {number} {}", json!(role))));
+    let golden: BTreeSet<_> = read_golden("keys.txt").lines().map(str::to_owned).collect();
+    assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released, and gone");
+    assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/stored/keys.txt");
+}
