@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# fast.sh all | lint | test FILTER... | external [FILTER...]: the checks that need no kubelet.
+# fast.sh all | lint | test FILTER... | external [FILTER...] | released: the checks that need no kubelet.
 #
-# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide.
+# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, and `released`
+# those beside a build of the released commit.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 
 lint() {
   timed "Format" cargo fmt --all --check
-  timed "Clippy: server, tests and tools" cargo clippy "${NATIVE_CRATES[@]}" --all-targets --test cluster -- -D warnings
+  timed "Clippy: server, tests and tools" cargo clippy "${NATIVE_CRATES[@]}" --all-targets -- -D warnings
   # The page and the server need opposite features of `app`, so they are never compiled together.
   timed "Clippy: page" cargo clippy -p frontend -p app -- -D warnings
 }
@@ -40,19 +41,40 @@ filtered() {
   timed "Tests" nextest --profile integration "${NATIVE_CRATES[@]}" "$@"
 }
 
+link_dex() { "$LOCAL/binaries.sh" dex && ln -sfn "$NODE_BIN/dex-$DEX_VERSION" "$BIN/dex"; }
+
 external() {
   set_up
   timed "Prometheus, Mailpit, PgBouncer" "$SERVICES/programs.sh" prometheus mailpit pgbouncer
-  timed "dex" "$LOCAL/binaries.sh" dex
+  timed "dex" link_dex
   timed "Alertmanager" "$LOCAL/binaries.sh" alertmanager
-  ln -sfn "$NODE_BIN/dex-$DEX_VERSION" "$BIN/dex"
   ln -sfn "$SERVICES/alertmanager.sh" "$BIN/alertmanager"
   export ALERTMANAGER
   integration_tests external "Tests against external programs" --test it --run-ignored only -E 'test(/^external::/)' "$@"
 }
 
+# build_released COMMIT: builds the server of that commit into the cache, once. Needs the repository's history.
+build_released() {
+  local program=$MENAGERIE_CACHE/released/menagerie-$1 source=$MENAGERIE_CACHE/released/source-$1
+  if [ ! -x "$program" ]; then
+    mkdir -p "$source"
+    git archive "$1" | tar -x -C "$source" || return
+    (cd "$source" && CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 cargo build --locked -p menagerie) || return
+    mv "$source/target/debug/menagerie" "$program"
+    rm -rf "$source"
+  fi
+  ln -sfn "$program" "$BIN/menagerie-$1"
+}
+
+released() {
+  set_up
+  timed "dex" link_dex
+  timed "Build of commit 8ac5f9c" build_released 8ac5f9c
+  integration_tests released "Beside the released build" --test it --run-ignored only -E 'test(/^released::/)'
+}
+
 case ${1:-} in
-  all | lint | external) "$@" ;;
+  all | lint | external | released) "$@" ;;
   test) filtered "${@:2}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -1,17 +1,51 @@
 //! What people stored with an earlier release opens whole (`end2end/released`).
 
+mod backup;
+mod beside;
+mod database;
+mod rest_document;
+mod stored_json;
+
 use std::process::{Command, Stdio};
 
 use app::model::timeline::Event;
+use serde_json::Value;
 use server::maintain::verify_audit;
 
-use crate::support::environment::program;
 use crate::support::{
+    environment::{program, repository},
     panel::{TestPanel, config},
     postgres::TestDatabase,
 };
 
-const FILLED: &str = "../end2end/released/database-0019.sql.gz";
+/// Loads a dump of `end2end/released` into an empty database.
+fn restore_dump(database: &TestDatabase, file: &str) {
+    let mut unpacked =
+        Command::new("gunzip").arg("-c").arg(repository("end2end/released").join(file)).stdout(Stdio::piped()).spawn().unwrap();
+    let restore = ["-q", "-v", "ON_ERROR_STOP=1", &database.url()];
+    let restored = program("psql").args(restore).stdin(unpacked.stdout.take().unwrap()).stdout(Stdio::null()).status().unwrap();
+    assert!(restored.success() && unpacked.wait().unwrap().success());
+}
+
+/// Lists where a new value differs from an old one. Objects may have gained fields, and the ignored fields may differ.
+fn differences(old: &Value, new: &Value, ignored: &[&str]) -> Vec<String> {
+    let below =
+        |step: &str, old, new| differences(old, new, ignored).into_iter().map(|fault| format!("/{step}{fault}")).collect::<Vec<_>>();
+    match (old, new) {
+        (Value::Object(old), Value::Object(new)) => {
+            let compared = old.iter().filter(|(key, _)| !ignored.contains(&key.as_str()));
+            compared
+                .flat_map(|(key, old)| new.get(key).map_or_else(|| vec![format!("/{key} is gone")], |new| below(key, old, new)))
+                .collect()
+        }
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            old.iter().zip(new).enumerate().flat_map(|(index, (old, new))| below(&index.to_string(), old, new)).collect()
+        }
+        _ if old == new => Vec::new(),
+        _ => vec![format!(" was {old} and is {new}")],
+    }
+}
+
 /// Everything that is not swept after a while.
 const KEPT: [&str; 8] =
     ["account", "role_binding", "api_token", "operation", "audit_event", "ensemble_history", "platform_action", "access_revision"];
@@ -28,10 +62,7 @@ async fn rows(database: &TestDatabase) -> Vec<(&'static str, i64)> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_it() {
     let database = TestDatabase::without_schema().await;
-    let mut unpacked = Command::new("gunzip").args(["-c", FILLED]).stdout(Stdio::piped()).spawn().unwrap();
-    let restore = ["-q", "-v", "ON_ERROR_STOP=1", &database.url()];
-    let restored = program("psql").args(restore).stdin(unpacked.stdout.take().unwrap()).stdout(Stdio::null()).status().unwrap();
-    assert!(restored.success() && unpacked.wait().unwrap().success());
+    restore_dump(&database, "database-0019.sql.gz");
     let before = rows(&database).await;
     assert!(before.iter().all(|(table, rows)| *rows > 0 || *table == "platform_action"), "{before:?}");
 
@@ -43,7 +74,7 @@ async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_
     assert_eq!(verified.code, 0, "{}", verified.text);
 
     let panel = TestPanel::start(config(&database.url(), Vec::new())).await;
-    let ask = async |address: &str| -> serde_json::Value {
+    let ask = async |address: &str| -> Value {
         panel.client.get(format!("{}/api/v1/{address}", panel.url)).bearer_auth(token.trim()).send().await.unwrap().json().await.unwrap()
     };
     // The token, its program and what the history says of both are new.
@@ -55,7 +86,7 @@ async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_
     let health: Vec<String> = sqlx::query_scalar("select body from timeline").fetch_all(&database.pool).await.unwrap();
     let opened = health.iter().filter(|body| matches!(serde_json::from_str(body), Ok(Event::Health { .. })));
     assert!(before.contains(&("ensemble_history", opened.count() as i64)), "{health:?}");
-    let operations: serde_json::Value = ask("operations?limit=200").await;
+    let operations: Value = ask("operations?limit=200").await;
     let kept = before.iter().find(|(table, _)| *table == "operation").unwrap().1;
     assert_eq!(operations["items"].as_array().map(Vec::len), Some(kept.min(200) as usize), "{operations}");
 }

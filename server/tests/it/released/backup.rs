@@ -1,0 +1,93 @@
+//! A backup file of commit 8ac5f9c can still be restored and imported.
+
+use std::{fs, io::Read};
+
+use app::model::{
+    EnsembleName,
+    backup::{Backup, BackupState},
+};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use flate2::read::GzDecoder;
+use serde_json::Value;
+use server::{clock::Clock, config::BackupConfig, store::Claim};
+use zookeeper_client::{Acl, AuthId, Permission};
+
+use crate::support::{
+    ensemble::TestEnsemble,
+    environment::repository,
+    members::connector,
+    operations::serves,
+    panel::{TestPanel, config, test_cluster},
+    people::program,
+    postgres::TestDatabase,
+    shell::Shell,
+};
+
+const FILE: &str = "end2end/released/backup-8ac5f9c.jsonl.gz";
+const ZNODES: usize = 331;
+
+/// Checks every line of the file against the ensemble, with a client of its own.
+async fn assert_holds_the_file(ensemble: &TestEnsemble) {
+    let mut text = String::new();
+    GzDecoder::new(fs::File::open(repository(FILE)).unwrap()).read_to_string(&mut text).unwrap();
+    assert_eq!(text.lines().count(), ZNODES);
+    let client = connector().connect(&ensemble.client_address().await).await.unwrap();
+    for line in text.lines() {
+        let znode: Value = serde_json::from_str(line).unwrap();
+        let path = znode["path"].as_str().unwrap();
+        let data = match znode["text"].as_str() {
+            Some(text) => text.as_bytes().to_vec(),
+            None => STANDARD.decode(znode["base64"].as_str().unwrap()).unwrap(),
+        };
+        assert_eq!(client.get_data(path).await.unwrap().0, data, "{path}");
+        assert_eq!(znode["acl"], serde_json::json!(["world:anyone:cdrwa"]), "{path}");
+        assert_eq!(client.get_acl(path).await.unwrap().0, [Acl::new(Permission::ALL, AuthId::anyone())], "{path}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn released_backup_is_restored_from_the_archive() {
+    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+    let (old, new) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
+    place_backup(&database, folder.path(), &old.name()).await;
+    let mut config = config(&database.url(), vec![test_cluster()]);
+    // No new backup takes its place.
+    let ensembles = vec!["test/none".parse().unwrap()];
+    config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
+    let panel = TestPanel::start(config).await;
+    panel.sign_in().await;
+    for name in [old.name(), new.name()] {
+        serves(&panel.panel.services, &name).await;
+    }
+
+    let shell = Shell::new(&panel.url, &program(&panel, "admin", "*").await.secret);
+    let (code, output) = shell.says(&["znodes", "restore", &old.name().to_string(), &new.name().to_string(), "--reason", "test"]).await;
+    assert_eq!(code, 0, "{output}");
+    assert_holds_the_file(&new).await;
+}
+
+/// Puts the file where that release kept it, and adds its row.
+async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &EnsembleName) {
+    let at = Clock.now().whole_second();
+    let file = folder.join(name.to_string()).join(Backup::file(at));
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    let bytes = fs::copy(repository(FILE), file).unwrap();
+    let claim = Claim { name: name.clone(), span: 0, at };
+    assert!(database.store.begin_backup(&claim, at).await.unwrap());
+    let backup = Backup { at, state: BackupState::Done, znodes: ZNODES as u64, bytes, denied: 0 };
+    assert!(database.store.note_backup(&claim, at, &backup).await.unwrap());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn released_backup_is_imported_by_the_command() {
+    let (database, ensemble) = (TestDatabase::new().await, TestEnsemble::plain(&test_cluster(), 1).await);
+    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    panel.sign_in().await;
+    serves(&panel.panel.services, &ensemble.name()).await;
+
+    let shell = Shell::new(&panel.url, &program(&panel, "editor", "*").await.secret);
+    let file = repository(FILE);
+    let (code, output) = shell.says(&["znodes", "import", &ensemble.name().to_string(), file.to_str().unwrap(), "--reason", "test"]).await;
+    assert_eq!(code, 0, "{output}");
+    assert_holds_the_file(&ensemble).await;
+}

@@ -1,0 +1,311 @@
+//! A build of commit 8ac5f9c runs beside today's on the newest schema, as during a rolling upgrade.
+//!
+//! With `MENAGERIE_RECORD` set the test also writes what that build stored and answered to `end2end/released`, for `super::database`.
+
+use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, process::Command};
+
+use app::model::timestamp::{DAY, HOUR};
+use reqwest::redirect::Policy;
+use serde_json::{Value, json};
+use server::clock::Clock;
+use sqlx::Executor;
+use tempfile::{NamedTempFile, TempDir};
+use zookeeper_client::{Acls, CreateMode};
+
+use super::{
+    database::{self, Recording, VOLATILE},
+    differences, restore_dump,
+};
+use crate::support::{
+    credentials::add,
+    ensemble::TestEnsemble,
+    environment::{cluster_client, program_path, repository},
+    identity::changed_kubeconfig,
+    kube::panel_kubeconfig,
+    members::connector,
+    operations::until,
+    panel::{TestPanel, patient, test_cluster},
+    people::Program,
+    postgres::TestDatabase,
+    process::{OlderApiServer, PanelProcess, free, over_port_6444},
+    provider::{Browser, Provider, SECRET},
+    receivers::Hook,
+};
+
+const RELEASED: &str = "menagerie-8ac5f9c";
+
+/// What both builds are connected to.
+struct Surroundings {
+    database: TestDatabase,
+    /// The released build's address, which the provider leads back to.
+    listen: SocketAddr,
+    provider: Provider,
+    hook: Hook,
+    backups: TempDir,
+    kubeconfig: NamedTempFile,
+    _api_server: OlderApiServer,
+}
+
+impl Surroundings {
+    async fn start() -> Self {
+        let (database, listen) = (TestDatabase::without_schema().await, free());
+        // Only the first release wrote to `ensemble_history`.
+        restore_dump(&database, "database-0019.sql.gz");
+        database.store.migrate().await.unwrap();
+        let hook = Hook::answering(200).await;
+        // That build can't read an API server whose etcd is too old to stream lists, unless the server has that feature turned off.
+        let api_server = OlderApiServer::start().await;
+        let kubeconfig = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
+        let provider = Provider::start(&format!("http://{listen}")).await;
+        Self { database, listen, provider, hook, backups: tempfile::tempdir().unwrap(), kubeconfig, _api_server: api_server }
+    }
+
+    /// Starts a build. One that is quiet records no history.
+    async fn serve(&self, program: PathBuf, listen: SocketAddr, is_quiet: bool) -> PanelProcess {
+        let config = format!(
+            r#"
+            listen = "{listen}"
+            public_url = "http://{public}"
+            database_url = "{database}"
+            encryption_key = "a key for tests, as long as it must be"
+            clusters = [{{ name = "test", kubeconfig = "{kubeconfig}" }}]
+            session = {{ secure_cookie = false }}
+            limits = {{ per_second = 1000, burst = 10000 }}
+            operation = {{ steady_s = 2, watch_s = 3 }}
+            znodes = {{ measure_daily = false }}
+            backup = {{ folder = "{backups}", every_hours = 65535 }}
+            history = {{ enabled = {is_active} }}
+            alerts = {{ receivers = [{{ name = "hook", kind = "webhook", url = "{hook}", secret = "{SECRET}" }}] }}
+            oidc = {{ issuer = "{issuer}", client_id = "menagerie", client_secret = "{SECRET}", name = "Acme" }}
+            log = {{ format = "text", filter = "warn" }}
+            "#,
+            public = self.listen,
+            database = self.database.url(),
+            kubeconfig = self.kubeconfig.path().display(),
+            backups = self.backups.path().display(),
+            is_active = !is_quiet,
+            hook = self.hook.url,
+            issuer = self.provider.issuer(),
+        );
+        let process = PanelProcess::start_program(&program, listen, &config, &[]);
+        let (client, ready) = (patient().build().unwrap(), format!("http://{}/readyz", process.address().await));
+        let is_ready = async || client.get(&ready).send().await.is_ok_and(|answer| answer.status() == 200);
+        until("the server is ready", 60, is_ready).await;
+        process
+    }
+
+    async fn serve_released(&self, is_quiet: bool) -> PanelProcess {
+        self.serve(program_path(RELEASED), self.listen, is_quiet).await
+    }
+}
+
+/// Runs the released build's own command.
+fn create_token(database: &TestDatabase, name: &str, role: &str) -> String {
+    let mut command = Command::new(program_path(RELEASED));
+    let output = command.args(["token", "create", name, "--role", role]).env("MENAGERIE_DATABASE_URL", database.url()).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap().trim().to_owned()
+}
+
+async fn post(program: &Program, path: &str, body: Value) -> Value {
+    let (status, answer) = program.post(path, &body).await;
+    assert!((200..300).contains(&status), "{path}: {status} {answer}");
+    answer
+}
+
+async fn first_item(program: &Program, list: &str) -> Value {
+    program.get(list).await.1["items"][0].clone()
+}
+
+async fn until_serving(program: &Program, ensemble: &str) {
+    until("the ensemble serves", 90, async || program.get(ensemble).await.1["health"] == "serves").await;
+}
+
+async fn until_alerts_are_read(program: &Program) {
+    until("the thresholds are read", 30, async || !first_item(program, "/alert-thresholds").await.is_null()).await;
+}
+
+/// Adds people of both kinds of sign-in, with what only pages store. Returns the password and the session cookie of `ada`.
+async fn fill_access(url: &str, admin: &Program, ensemble: &str) -> (String, String) {
+    let request = admin.ask("POST", "/people").header("idempotency-key", "add-ada").json(&database::ada());
+    let ada: Value = request.send().await.unwrap().error_for_status().unwrap().json().await.unwrap();
+    let password = ada["secret"].as_str().unwrap();
+    let browser = patient().redirect(Policy::none()).build().unwrap();
+    let form =
+        |path: &str, fields: &[(&str, &str)]| browser.post(format!("{url}{path}")).header("sec-fetch-site", "same-origin").form(fields);
+    let signed_in = form("/login", &[("name", "ada"), ("password", password), ("next", "/")]).send().await.unwrap();
+    let cookie = signed_in.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap();
+    form("/login", &[("name", "nobody"), ("password", "a wrong one"), ("next", "/")]).send().await.unwrap();
+    let view = [("view", database::VIEW), ("query", "?cluster=test"), ("shared", "yes")];
+    for request in [form("/views", &view), form(&format!("{ensemble}/znodes/bookmark"), &[("path", database::BOOKMARK)])] {
+        let answer = request.header("cookie", cookie).send().await.unwrap();
+        assert!(!TestPanel::leads_to(&answer).contains("problem"), "{answer:?}");
+    }
+    let rule = post(admin, "/group-rules", json!({"group": "zk-operators", "role": "operator", "scope": "test"})).await;
+    post(admin, &format!("/group-rules/{}/enforce", rule["id"].as_str().unwrap()), json!({})).await;
+    assert_eq!(Browser::new(url).sign_in("/").await, "/");
+    (password.to_owned(), cookie.to_owned())
+}
+
+/// Changes, measures, backs up and restores znodes.
+async fn fill_znodes(admin: &Program, editor: &Program, ensemble: &str, target: &TestEnsemble) {
+    add(admin, json!({"kind": "digest", "name": "app", "password": "open sesame", "scope": "*", "usedFor": "znode_read"})).await;
+    post(editor, &format!("{ensemble}/znode/create"), json!({"path": database::BOOKMARK, "text": "{\"retries\": 3}", "reason": "CHG-1"}))
+        .await;
+    post(
+        editor,
+        &format!("{ensemble}/znode/write"),
+        json!({"path": database::BOOKMARK, "text": "重试 5", "version": 0, "reason": "CHG-2"}),
+    )
+    .await;
+    assert_eq!(admin.get(&format!("{ensemble}/znode/usage?path=/")).await.0, 200);
+    let backups = format!("{ensemble}/backups");
+    until("a backup begins", 60, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+    until("it is done", 60, async || first_item(admin, &backups).await["state"] == "done").await;
+    let restores = format!("{ensemble}/restores");
+    post(admin, &restores, json!({"into": target.name().to_string(), "reason": "CHG-3"})).await;
+    until("the restore is done", 60, async || first_item(admin, &restores).await["state"] == "done").await;
+}
+
+/// Lets an alert fire and end, and adds what else belongs to alerts and findings.
+async fn fill_alerts(admin: &Program, ensemble: &str) {
+    let scope = ensemble.trim_start_matches("/ensembles/");
+    let threshold = |limit: u32| json!({"scope": scope, "rule": "file_descriptors", "limit": limit, "seconds": 1});
+    let own = async |list: &str| {
+        let alerts = admin.get(list).await.1["items"].as_array().cloned().unwrap_or_default();
+        alerts.into_iter().find(|alert| alert["scope"] == scope && alert["rule"] == "file_descriptors")
+    };
+    post(admin, "/alert-thresholds", threshold(0)).await;
+    until("the alert is sent", 120, async || own("/alerts").await.is_some_and(|alert| alert["sentTo"] == json!(["hook"]))).await;
+    post(admin, &format!("/alerts/{}/acknowledge", own("/alerts").await.unwrap()["id"].as_str().unwrap()), json!({})).await;
+    post(admin, "/alert-thresholds", threshold(99)).await;
+    until("it is resolved", 120, async || own("/alerts/resolved").await.is_some()).await;
+    post(admin, "/alert-mutes", json!({"scope": "test/other", "hours": 4, "reason": "CHG-4"})).await;
+    post(admin, &format!("{ensemble}/status-links"), json!({"name": "checkout team", "days": 90})).await;
+    post(admin, &format!("{ensemble}/findings/single_member/accept"), json!({"days": 90, "reason": "CHG-5"})).await;
+}
+
+/// Restarts the ensemble, and has an action of OpenSaola come and go.
+async fn fill_operations(admin: &Program, ensemble: &str) {
+    let restart = format!("{ensemble}/restart");
+    until("a restart begins", 60, async || admin.post(&restart, &json!({"reason": "CHG-6"})).await.0 == 202).await;
+    until("it succeeds", 120, async || first_item(admin, "/operations").await["state"] == "succeeded").await;
+    let action = crate::support::packages::act("zookeeper-1.0.0").await;
+    let status = ["patch", "middlewareaction", &action, "-n", "middleware-operator", "--subresource=status", "--type=merge"];
+    assert!(cluster_client("kubectl").args(status).args(["-p", r#"{"status": {"state": "Available"}}"#]).status().unwrap().success());
+}
+
+async fn empty_tables(database: &TestDatabase) -> Vec<String> {
+    database::row_counts(database).await.into_iter().filter(|(_, rows)| *rows == 0).map(|(table, _)| table).collect()
+}
+
+/// Lists the REST addresses that show stored rows.
+async fn addresses(admin: &Program, ensemble: &str) -> Vec<String> {
+    let lists = ["/people", "/tokens", "/group-rules", "/credentials", "/audit/chain", "/operations?limit=200", "/platform/actions"];
+    let alerts = ["/alerts/resolved", "/alert-deliveries", "/alert-mutes", "/alert-thresholds"];
+    let mut addresses: Vec<String> = lists.into_iter().chain(alerts).map(str::to_owned).collect();
+    let now = Clock.now();
+    let of_ensemble = ["backups", "restores", "status-links", database::TIMELINE, "znode/changes?path=/"].map(str::to_owned);
+    let series = [2 * HOUR, 3 * DAY, 9 * DAY].map(|age| format!("series?range=1h&at={}", now.plus_ms(-age).rfc3339()));
+    addresses.extend(of_ensemble.into_iter().chain(series).map(|path| format!("{ensemble}/{path}")));
+    let mut audit = Some("/audit".to_owned());
+    while let Some(page) = audit {
+        audit = admin.get(&page).await.1["next"].as_str().map(|cursor| format!("/audit?cursor={cursor}"));
+        addresses.push(page);
+    }
+    for operation in admin.get("/operations?limit=200").await.1["items"].as_array().unwrap() {
+        addresses.push(format!("/operations/{}", operation["id"].as_str().unwrap()));
+    }
+    addresses
+}
+
+async fn answers(admin: &Program, addresses: &[String]) -> BTreeMap<String, Value> {
+    let mut answers = BTreeMap::new();
+    for address in addresses {
+        let (status, answer) = admin.get(address).await;
+        assert_eq!(status, 200, "{address}: {answer}");
+        answers.insert(address.clone(), answer);
+    }
+    answers
+}
+
+fn record(database: &TestDatabase, recording: &Recording) {
+    let folder = repository("end2end/released");
+    fs::write(folder.join(database::ANSWERS).with_extension(""), serde_json::to_string_pretty(recording).unwrap()).unwrap();
+    let pg_dump = fs::read_link(program_path("psql")).unwrap().with_file_name("pg_dump");
+    let mut dump = Command::new(pg_dump);
+    assert!(
+        dump.args(["--no-owner", "--file"])
+            .arg(folder.join(database::DUMP).with_extension(""))
+            .arg(database.url())
+            .status()
+            .unwrap()
+            .success()
+    );
+    let files = [database::ANSWERS, database::DUMP].map(|file| folder.join(file).with_extension(""));
+    assert!(Command::new("gzip").args(["-9", "--force", "--no-name"]).args(files).status().unwrap().success());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs a build of commit 8ac5f9c, and dex: `make test-all PARTS=released`"]
+async fn released_build_and_todays_show_the_same_from_one_database() {
+    let around = Surroundings::start().await;
+    let (source, target) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
+    let (url, ensemble) = (format!("http://{}", around.listen), format!("/ensembles/{}", source.name()));
+    let token = create_token(&around.database, "heir", "admin");
+    let (admin, editor) = (Program::with(&url, &token), Program::with(&url, &create_token(&around.database, "writer", "editor")));
+
+    let released = around.serve_released(false).await;
+    until_serving(&admin, &ensemble).await;
+    until_serving(&admin, &format!("/ensembles/{}", target.name())).await;
+    let client = connector().connect(&source.client_address().await).await.unwrap();
+    client.create("/config", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    let (password, cookie) = fill_access(&url, &admin, &ensemble).await;
+    fill_znodes(&admin, &editor, &ensemble, &target).await;
+    fill_alerts(&admin, &ensemble).await;
+    fill_operations(&admin, &ensemble).await;
+    until("numbers are recorded", 120, async || !empty_tables(&around.database).await.contains(&"series_0".into())).await;
+
+    // That build ages these copies into the coarser tables at its next start.
+    drop(released);
+    let copies =
+        "insert into series (tier, ensemble, starts_at, ends_at, packed) select 0, ensemble, starts_at - age, ends_at - age, packed
+                  from series, unnest('{2 hours,72 hours,216 hours}'::interval[]) as age where tier = 0";
+    around.database.pool.execute(copies).await.unwrap();
+    let released = around.serve_released(false).await;
+    until("the copies are aged", 120, async || !empty_tables(&around.database).await.contains(&"series_3".into())).await;
+    drop(released);
+    // A link to create the first account goes with that account.
+    assert_eq!(empty_tables(&around.database).await, ["first_link"]);
+
+    let _released = around.serve_released(true).await;
+    until_serving(&admin, &ensemble).await;
+    until_alerts_are_read(&admin).await;
+    let addresses = addresses(&admin, &ensemble).await;
+    let released_answers = answers(&admin, &addresses).await;
+    if std::env::var_os("MENAGERIE_RECORD").is_some() {
+        let (at, namespace, answers) = (Clock.now(), source.namespace.clone(), released_answers.clone());
+        record(&around.database, &Recording { at, namespace, token, password, cookie, answers });
+    }
+
+    let listen = free();
+    let _today = around.serve(env!("CARGO_BIN_EXE_menagerie").into(), listen, true).await;
+    let today = admin.at(&format!("http://{listen}"));
+    until_serving(&today, &ensemble).await;
+    until_alerts_are_read(&today).await;
+    assert_eq!(differences(&json!(released_answers), &json!(answers(&today, &addresses).await), VOLATILE), [""; 0]);
+
+    // The other way round: today's build writes, and the released one reads and undoes it.
+    let write = json!({"path": database::BOOKMARK, "text": "today", "version": 1, "reason": "CHG-7"});
+    let written = post(&editor.at(&format!("http://{listen}")), &format!("{ensemble}/znode/write"), write).await;
+    post(&editor, &format!("{ensemble}/znode/undo"), json!({"number": written["number"]})).await;
+    let client = connector().connect(&source.client_address().await).await.unwrap();
+    assert_eq!(client.get_data(database::BOOKMARK).await.unwrap().0, "重试 5".as_bytes());
+    post(&today, "/alert-mutes", json!({"scope": "test/third", "hours": 1, "reason": "CHG-8"})).await;
+    fill_operations(&today, &ensemble).await;
+    let addresses = self::addresses(&today, &ensemble).await;
+    let has_both_mutes = async |program: &Program| program.get("/alert-mutes").await.1["total"] == 2;
+    until("the released build has read the new mute", 30, async || has_both_mutes(&admin).await).await;
+    let (released_answers, todays_answers) = (answers(&admin, &addresses).await, answers(&today, &addresses).await);
+    assert_eq!(differences(&json!(released_answers), &json!(todays_answers), VOLATILE), [""; 0]);
+}

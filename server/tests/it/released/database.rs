@@ -1,0 +1,154 @@
+//! A database that a build of commit 8ac5f9c filled shows today what that build showed. `super::beside` recorded both.
+
+use std::{collections::BTreeMap, fs::File};
+
+use app::model::{EnsembleName, Timestamp, series::Series, timeline::TimelineQuery, timestamp::HOUR, znode::ZnodePath};
+use flate2::read::GzDecoder;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use server::{clock::Clock, config::BackupConfig, maintain::verify_audit, zk::znodes::Write};
+use sqlx::Executor;
+
+use super::{differences, restore_dump};
+use crate::support::{
+    credentials::{guarded, read},
+    ensemble::TestEnsemble,
+    environment::repository,
+    operations::{self, serves},
+    panel::{TestPanel, config, test_cluster},
+    people::Program,
+    postgres::TestDatabase,
+};
+
+pub const DUMP: &str = "database-0037.sql.gz";
+pub const ANSWERS: &str = "answers-8ac5f9c.json.gz";
+pub const TIMELINE: &str = "timeline?range=24h";
+pub const VIEW: &str = "Ensembles of the test cluster";
+pub const BOOKMARK: &str = "/config/orders";
+
+/// Fields that change by being read, and sentences, whose wording is no promise.
+pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
+/// Fields that `extend_lifetimes` changes, or that depend on a row's age.
+const BY_AGE: &[&str] = &["createdAt", "expiresAt", "until", "undoable"];
+
+/// What the released build answered, and the secrets that it handed out.
+#[derive(Serialize, Deserialize)]
+pub struct Recording {
+    pub at: Timestamp,
+    pub namespace: String,
+    pub token: String,
+    pub password: String,
+    pub cookie: String,
+    /// By REST address.
+    pub answers: BTreeMap<String, Value>,
+}
+
+/// Returns the request that added the person `ada`.
+pub fn ada() -> Value {
+    json!({"kind": "person", "name": "ada", "role": "admin", "scope": "*"})
+}
+
+/// Counts the rows of every table.
+pub async fn row_counts(database: &TestDatabase) -> BTreeMap<String, i64> {
+    let tables = "select relname::text from pg_class where relkind = 'r' and relnamespace = 'public'::regnamespace and relname !~ '^_sqlx'";
+    let mut counts = BTreeMap::new();
+    for table in sqlx::query_scalar::<_, String>(tables).fetch_all(&database.pool).await.unwrap() {
+        let count = sqlx::query_scalar(sqlx::AssertSqlSafe(format!("select count(*) from {table}")));
+        counts.insert(table, count.fetch_one(&database.pool).await.unwrap());
+    }
+    counts
+}
+
+async fn restored() -> (TestDatabase, Recording) {
+    let database = TestDatabase::without_schema().await;
+    restore_dump(&database, DUMP);
+    let before = row_counts(&database).await;
+    assert!(before.iter().all(|(table, rows)| *rows > 0 || table == "first_link"), "{before:?}");
+    database.store.migrate().await.unwrap();
+    let after = row_counts(&database).await;
+    assert!(before.iter().all(|(table, rows)| after.get(table) == Some(rows)), "{before:?} became {after:?}");
+    let answers = File::open(repository("end2end/released").join(ANSWERS)).unwrap();
+    (database, serde_json::from_reader(GzDecoder::new(answers)).unwrap())
+}
+
+/// Moves the ends of tokens, sessions and the like forward by the age of the recording, so that the test doesn't expire.
+async fn extend_lifetimes(database: &TestDatabase, recording: &Recording) {
+    let age = format!("interval '{} ms'", Clock.now().ms() - recording.at.ms());
+    let updates = format!(
+        "update api_token set created_at = created_at + {age}, expires_at = expires_at + {age} where revoked_at is null;
+         update web_session set expires_at = expires_at + {age}, ends_at = ends_at + {age};
+         update company_session set renew_at = renew_at + {age};
+         update idempotency_key set taken_at = taken_at + {age};
+         update platform_action set seen_at = seen_at + {age};
+         update accepted_finding set ends_at = ends_at + {age};
+         update alert_mute set ends_at = ends_at + {age};
+         update status_link set ends_at = ends_at + {age};"
+    );
+    database.pool.execute(sqlx::AssertSqlSafe(updates)).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn released_database_shows_what_the_released_build_showed() {
+    let (database, recording) = restored().await;
+    extend_lifetimes(&database, &recording).await;
+    let (ensemble, backups) = (TestEnsemble::plain_in(&recording.namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
+    let mut config = config(&database.url(), vec![test_cluster()]);
+    config.backup =
+        BackupConfig { folder: Some(backups.path().into()), ensembles: vec!["test/none".parse().unwrap()], ..BackupConfig::default() };
+    let panel = TestPanel::start(config).await;
+    serves(&panel.panel.services, &ensemble.name()).await;
+    panel.panel.services.refresh_alerts().await.unwrap();
+    let (admin, address) = (Program::with(&panel.url, &recording.token), format!("/ensembles/{}", ensemble.name()));
+
+    let ignored = [VOLATILE, BY_AGE].concat();
+    let mut faults = Vec::new();
+    for (path, released) in recording.answers.iter().filter(|(path, _)| !path.ends_with(TIMELINE)) {
+        let today = admin.get(path).await.1;
+        faults.extend(differences(released, &today, &ignored).into_iter().map(|fault| format!("{path}: {fault}")));
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+
+    // REST lists only ranges that end now.
+    let query = TimelineQuery { range: "24h".into(), at: recording.at.rfc3339(), ..TimelineQuery::default() };
+    let entries = panel.panel.services.list_timeline(&operations::admin(), &ensemble.name(), &query).await.unwrap().items;
+    let released = recording.answers[&format!("{address}/{TIMELINE}")]["items"].as_array().unwrap();
+    let times: Vec<_> = released.iter().map(|entry| entry["at"].as_str().unwrap()).collect();
+    assert_eq!(entries.iter().map(|(at, _)| at.rfc3339()).collect::<Vec<_>>(), times);
+
+    let page = async |path: &str| {
+        let request = panel.client.get(format!("{}{path}", panel.url)).header("cookie", &recording.cookie);
+        request.send().await.unwrap().text().await.unwrap()
+    };
+    assert!(page("/views").await.contains(VIEW), "the session holds, and the saved view is shown");
+    assert!(page(&format!("{address}/znodes")).await.contains(BOOKMARK));
+    assert!(page(&address).await.contains("CHG-5"), "the finding is still accepted");
+    let replayed = admin.ask("POST", "/people").header("idempotency-key", "add-ada").json(&ada()).send().await.unwrap();
+    assert!(replayed.headers().contains_key("idempotency-replayed"), "{replayed:?}");
+    let secret = guarded(&ensemble.client_address().await, "app:open sesame").await;
+    assert_eq!(read(&admin, &address, &secret).await.0, 200, "the stored password is decrypted");
+    let signed_in = panel.post("/login", &[("name", "ada"), ("password", &recording.password), ("next", "/")]).await;
+    assert_eq!(TestPanel::leads_to(&signed_in), "/");
+    assert_eq!(panel.panel.services.store.unreadable.counts(), []);
+}
+
+/// Covers the rows that a running server would delete for their age, and those that no address shows.
+#[tokio::test]
+async fn released_database_is_read_whole_by_the_store() {
+    let (database, recording) = restored().await;
+    let (store, counts) = (&database.store, row_counts(&database).await);
+    let name = EnsembleName::new("test", &recording.namespace, "zk");
+
+    assert_eq!(verify_audit(store).await.code, 0);
+    assert_eq!(store.configurations().await.unwrap().len() as i64, counts["ensemble_configuration"]);
+    assert!(store.todays_usage(&name, "/", recording.at.plus_ms(-HOUR)).await.unwrap().is_some());
+    let last_hour = store.read_series(&name, Series::new(recording.at.plus_ms(-HOUR).floor(10_000), HOUR, 10_000)).await.unwrap();
+    assert!(!last_hour.lines.is_empty());
+    store.unsettled_alerts().await.unwrap();
+    let changes = store.znode_changes(&name, &ZnodePath::root(), 100).await.unwrap();
+    assert_eq!(changes.len(), 2);
+    for change in changes {
+        let undo = store.find_undo(&name, change.number).await.unwrap().unwrap();
+        assert_eq!(serde_json::from_str::<Vec<Write>>(&undo.writes.unwrap()).unwrap().len(), 1);
+    }
+    assert_eq!(store.unreadable.counts(), []);
+}
