@@ -36,6 +36,10 @@ jobs:
         with:
           node-version: 20
       - run: end2end/local/packages.sh && end2end/local/wasm.sh && end2end/local/tools.sh npm
+      - name: Point the chart at the image that is published
+        shell: bash
+        run: |
+          sed -i "s|^  repository: menagerie$|  repository: ghcr.io/${GITHUB_REPOSITORY,,}|" deploy/chart/values.yaml
       - run: make dist
       - uses: actions/upload-artifact@v4
         with:

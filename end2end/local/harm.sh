@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# harm.sh run | up | play [OPTION...] | down: random operations of the panel under random faults, on a node and a Postgres of its own, and a judge that
+# harm.sh run [OPTION...] | up | play [OPTION...] | down: random operations of the panel under random faults, on a node and a Postgres of its own, and a judge that
 # asks the members themselves. `run` takes all of it away again; `up`, `play` (as often as wanted) and `down` are its parts.
 # SEED plays something again, OPERATIONS and KILLS say for how long, MINUTES ends it before. docs/develop.md has the rest.
 set -euo pipefail
@@ -61,7 +61,7 @@ run() {
   step "Panel, harm and stand-in (cargo build)" cargo build -p menagerie -p menagerie-harm -p saola-stand-in --manifest-path "$REPO/Cargo.toml"
   joined node
   up
-  play
+  play "$@"
 }
 
 case ${1:-} in

@@ -2,7 +2,7 @@
 # all.sh [PART...]: every test, in parts. Needs root.
 #
 # Without arguments it runs the parts that haven't passed yet, so it resumes after a failure or an interruption. Once all have passed, the
-# next run starts over. Named parts always run.
+# next run starts over. A pass counts for a day, or until the commit changes if that is later. Named parts always run.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -14,6 +14,7 @@ export MENAGERIE_DEMO=e2e
 packages() {
   local folder
   folder=$(mktemp -d)
+  "$LOCAL/wasm.sh"
   "$REPO/deploy/package/dist.sh" dev
   (cd dist && sha256sum --check --quiet SHA256SUMS && tar -xzf menagerie-*-linux-*.tar.gz -C "$folder" && dpkg-deb -x menagerie_*.deb "$folder")
   "$folder/usr/bin/menagerie" --version
@@ -24,9 +25,7 @@ packages() {
 # harm: the short form of `make harm`, with the same operations and faults each time. What has begun after two minutes still comes to its end.
 harm() {
   export MENAGERIE_HARM_INDEX=$((FIRST_NODE_INDEX + 4))
-  trap '"$LOCAL/harm.sh" down' EXIT
-  "$LOCAL/harm.sh" up
-  SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/harm.sh" play --ensembles own,others --each 2
+  SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/harm.sh" run --ensembles own,others --each 2
 }
 
 # exhaustive: the ignored unit tests, which search millions of states. Optimized, in a profile of their own.
@@ -54,6 +53,14 @@ stop_unused() {
 clean_up() { stop_unused none; }
 started=()
 
+# expire_passes: a run may go on after a fix, but an old pass says nothing about today's code.
+expire_passes() {
+  local pass
+  while read -r pass; do
+    grep -qF "at $(git describe --always --dirty) " "$pass" || rm "$pass"
+  done < <(find "$PASSED" -type f -mtime +0)
+}
+
 pending_parts() {
   local part
   for part in "${PARTS[@]}"; do [ -f "$PASSED/$part" ] || echo "$part"; done
@@ -62,6 +69,8 @@ pending_parts() {
 for part in "$@"; do
   [[ " ${PARTS[*]} " = *" $part "* ]] || { echo "There is no part called $part. These are the parts: ${PARTS[*]}" >&2; exit 2; }
 done
+mkdir -p "$PASSED"
+expire_passes
 if [ $# = 0 ] && [ -z "$(pending_parts)" ]; then rm -rf "$PASSED" "$AUDIT_LOGS"; fi
 chosen=("$@")
 if [ $# = 0 ]; then mapfile -t chosen < <(pending_parts); fi

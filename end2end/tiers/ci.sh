@@ -8,7 +8,9 @@ clean_up() {
   "$TIERS/cluster.sh" down
   "$TIERS/browser.sh" down
 }
-rm -rf "$AUDIT_LOGS"
+# Apart from those that an unfinished `make test-all` has saved.
+export MENAGERIE_AUDIT_FOLDER=$STATE/audit-ci
+rm -rf "$MENAGERIE_AUDIT_FOLDER"
 
 make test
 "$TIERS/static.sh" all

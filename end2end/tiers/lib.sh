@@ -10,7 +10,7 @@ TIERS=$REPO/end2end/tiers
 SERVICES=$REPO/end2end/services
 # The local nodes take the indexes from this one on: cluster tests, two for the browser, lone tests, fault tests.
 FIRST_NODE_INDEX=${MENAGERIE_TEST_INDEX:-3}
-AUDIT_LOGS=$STATE/audit/log
+AUDIT_LOGS=${MENAGERIE_AUDIT_FOLDER:-$STATE/audit}/log
 export TIERS SERVICES FIRST_NODE_INDEX
 # A backtrace through async code buries the message.
 export RUST_BACKTRACE=${MENAGERIE_BACKTRACE:-0}

@@ -21,6 +21,8 @@ check() {
 }
 
 scripts() {
+  # Without git there would be no files, and every check would pass.
+  git rev-parse --git-dir >/dev/null
   timed "Linters" "$SERVICES/programs.sh" shellcheck ruff mypy actionlint
   timed "npm packages" "$LOCAL/tools.sh" npm
   check shellcheck '*.sh .ci/run' shellcheck --external-sources

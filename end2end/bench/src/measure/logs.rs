@@ -15,12 +15,14 @@ use crate::{Failure, Outcome, objects, size::size};
 const LOGS: &str = "/api/v1/ensembles/bench/legacy/zk-single/logs";
 const ROUNDS: usize = 5;
 
-/// The first page, a search that has to read every line, and the download.
+/// The first page, a search for one of the oldest lines, and the download.
 pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let lines = size().log_lines;
     let pods = Api::<Pod>::namespaced(objects::client(&arguments.kubeconfig).await?, "legacy");
-    let all = LogParams { tail_lines: Some(lines as i64), timestamps: true, ..LogParams::default() };
-    for (figure, asked, least) in [("first page", "", 1), ("search", "?text=needle", 1), ("download", "/export?probes=true", lines)] {
+    let all = LogParams { timestamps: true, ..LogParams::default() };
+    for (figure, asked, least) in
+        [("first page", "", 1), ("search", "?text=0x100000000000007,", 1), ("download", "/export?probes=true", lines)]
+    {
         let (mut ours, mut theirs) = (Vec::new(), Vec::new());
         for _ in 0..ROUNDS {
             ours.push(timed(least, async { Ok(visitor.visit(&format!("{LOGS}{asked}")).await?.text().await?) }).await?);
@@ -31,9 +33,9 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     Ok(())
 }
 
-/// Milliseconds for a text of so many lines at least.
+/// Milliseconds for a text with at least so many of the lines that `bench.sh` logged.
 async fn timed(least: usize, text: impl Future<Output = Outcome<String>>) -> Outcome<f64> {
     let began = Instant::now();
     let (text, ms) = (text.await?, began.elapsed().as_secs_f64() * 1e3);
-    if text.lines().count() < least { Err(Failure::from("the log is shorter than it was written")) } else { Ok(ms) }
+    if text.matches("Expiring session").count() < least { Err(Failure::from("the answer lacks lines that were logged")) } else { Ok(ms) }
 }
