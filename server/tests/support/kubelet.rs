@@ -4,7 +4,7 @@
 //! read the pod's command, and offers no logs, `exec` or port-forward: tests of those belong in `tests/cluster`.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, HashMap, hash_map::Entry},
     net::Ipv4Addr,
     pin::pin,
     thread,
@@ -96,9 +96,9 @@ impl PodRunner {
                             self.report_killing(&pod).await;
                         }
                         self.confirm_deletion(&pod).await;
-                    } else if !running.contains_key(&pod.uid()) {
+                    } else if let Entry::Vacant(entry) = running.entry(pod.uid()) {
                         match self.start(&pod).await {
-                            Ok(started) => drop(running.insert(pod.uid(), started)),
+                            Ok(started) => _ = entry.insert(started),
                             Err(error) => eprintln!("could not start pod {}: {error}", pod.name_any()),
                         }
                     }

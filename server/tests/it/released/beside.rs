@@ -224,7 +224,7 @@ async fn answers(admin: &Program, addresses: &[String]) -> BTreeMap<String, Valu
     for address in addresses {
         let (status, answer) = admin.get(address).await;
         assert_eq!(status, 200, "{address}: {answer}");
-        answers.insert(address.clone(), answer);
+        answers.insert(address.clone(), database::in_stable_order(address, answer));
     }
     answers
 }

@@ -2,7 +2,13 @@
 
 use std::{collections::BTreeMap, fs::File};
 
-use app::model::{EnsembleName, Timestamp, series::Series, timeline::TimelineQuery, timestamp::HOUR, znode::ZnodePath};
+use app::model::{
+    EnsembleName, Timestamp,
+    series::Series,
+    timeline::TimelineQuery,
+    timestamp::HOUR,
+    znode::{ZnodePath, usage::Usage},
+};
 use flate2::read::GzDecoder;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -28,8 +34,8 @@ pub const BOOKMARK: &str = "/config/orders";
 
 /// Fields that change by being read, and sentences, whose wording is no promise.
 pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
-/// Fields that `extend_lifetimes` changes, or that depend on a row's age.
-const BY_AGE: &[&str] = &["createdAt", "expiresAt", "until", "undoable"];
+/// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object of the recording's cluster.
+const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "until", "undoable"];
 
 /// What the released build answered, and the secrets that it handed out.
 #[derive(Serialize, Deserialize)]
@@ -46,6 +52,14 @@ pub struct Recording {
 /// Returns the request that added the person `ada`.
 pub fn ada() -> Value {
     json!({"kind": "person", "name": "ada", "role": "admin", "scope": "*"})
+}
+
+/// Sorts the list of tokens, whose order is arbitrary within a second.
+pub fn in_stable_order(address: &str, mut answer: Value) -> Value {
+    if let Some(tokens) = answer.get_mut("items").and_then(Value::as_array_mut).filter(|_| address == "/tokens") {
+        tokens.sort_by_key(|token| token["id"].to_string());
+    }
+    answer
 }
 
 /// Counts the rows of every table.
@@ -104,7 +118,11 @@ async fn released_database_shows_what_the_released_build_showed() {
     let mut faults = Vec::new();
     for (path, released) in recording.answers.iter().filter(|(path, _)| !path.ends_with(TIMELINE)) {
         let today = admin.get(path).await.1;
-        faults.extend(differences(released, &today, &ignored).into_iter().map(|fault| format!("{path}: {fault}")));
+        faults.extend(
+            differences(&in_stable_order(path, released.clone()), &in_stable_order(path, today), &ignored)
+                .into_iter()
+                .map(|fault| format!("{path}: {fault}")),
+        );
     }
     assert!(faults.is_empty(), "{faults:#?}");
 
@@ -140,7 +158,8 @@ async fn released_database_is_read_whole_by_the_store() {
 
     assert_eq!(verify_audit(store).await.code, 0);
     assert_eq!(store.configurations().await.unwrap().len() as i64, counts["ensemble_configuration"]);
-    assert!(store.todays_usage(&name, "/", recording.at.plus_ms(-HOUR)).await.unwrap().is_some());
+    let usage: Value = sqlx::query_scalar("select usage from znode_usage").fetch_one(&database.pool).await.unwrap();
+    assert_eq!(differences(&usage, &json!(Usage::deserialize(&usage).unwrap()), &[]), [""; 0]);
     let last_hour = store.read_series(&name, Series::new(recording.at.plus_ms(-HOUR).floor(10_000), HOUR, 10_000)).await.unwrap();
     assert!(!last_hour.lines.is_empty());
     store.unsettled_alerts().await.unwrap();
