@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # frontend.sh dev|release: the page as the server hands it out, into $SITE: pkg/menagerie.{js,wasm,css} and the assets.
-# The same four steps as `cargo leptos build`, without its long installation: cargo, bindgen, the style sheets as one, and wasm-opt for a release.
+# The steps: cargo, bindgen with splitting, the style sheets as one, and wasm-opt for a release.
 set -euo pipefail
 . "$(dirname "$0")/../end2end/local/lib.sh"
 profile=${1:?dev or release}
