@@ -5,7 +5,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Walk HOST:PORT PATH: the seconds in which ZooKeeper's own client reads every znode at and below a path with its data, many at a time. */
+/** Walk HOST:PORT PATH COUNT: the seconds in which ZooKeeper's own client reads every znode at and below a path with its data, many at a time. */
 public final class Walk {
     private static final int UNDER_WAY = 1_000;
 
@@ -33,8 +33,8 @@ public final class Walk {
         walk.goOn();
         walk.done.await();
         double seconds = (System.nanoTime() - began) / 1e9;
-        if (walk.znodes < 100_000) {
-            throw new IllegalStateException("the tree is not there");
+        if (walk.znodes != Integer.parseInt(arguments[2])) {
+            throw new IllegalStateException("the walk did not meet every znode");
         }
         System.out.println(seconds);
         client.close();

@@ -1,4 +1,4 @@
-"""clients.py HOST:PORT walk PATH | create PATH COUNT: what kazoo needs for it, in seconds.
+"""clients.py HOST:PORT walk PATH COUNT | create PATH COUNT: what kazoo needs for it, in seconds.
 
 A walk reads every znode with its data, as many at a time as serve it best; children are listed only where there are some."""
 
@@ -65,7 +65,7 @@ client = KazooClient(hosts=host)
 client.start()
 began = time.monotonic()
 if what == "walk":
-    assert Walk(client, path).run() > 100_000, "the tree is not there"
+    assert Walk(client, path).run() == int(count[0]), "the walk did not meet every znode"
 else:
     create(client, path, int(count[0]))
 print(time.monotonic() - began)

@@ -46,7 +46,7 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
         measured.push(ms(began));
         let (took, of_export) = peak_while(panel.pid(), export(visitor)).await?;
         exported.push(took);
-        kazoo.push(by_kazoo(arguments, &["walk", root]).await?);
+        kazoo.push(by_kazoo(arguments, &["walk", root, &walked.to_string()]).await?);
         java.push(by_java(arguments, root).await?);
         let (took, of_import) = peak_while(panel.pid(), import(visitor)).await?;
         imported.push(took);
@@ -120,7 +120,8 @@ async fn by_kazoo(arguments: &Arguments, what: &[&str]) -> Outcome<f64> {
 }
 
 async fn by_java(arguments: &Arguments, root: &str) -> Outcome<f64> {
-    seconds(Command::new("java").args(["-cp", &arguments.classpath]).arg(own("Walk.java")).args([&arguments.zookeeper, root])).await
+    let count = tree_znodes().to_string();
+    seconds(Command::new("java").args(["-cp", &arguments.classpath]).arg(own("Walk.java")).args([&arguments.zookeeper, root, &count])).await
 }
 
 fn own(file: &str) -> std::path::PathBuf {
