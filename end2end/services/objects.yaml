@@ -19,3 +19,20 @@ provisioner: kubernetes.io/host-path
 apiVersion: v1
 kind: Namespace
 metadata: {name: middleware-operator}
+---
+# Only the kind, without pravega's operator: enough for Menagerie to list and watch it.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: zookeeperclusters.zookeeper.pravega.io
+spec:
+  group: zookeeper.pravega.io
+  scope: Namespaced
+  names: { kind: ZookeeperCluster, plural: zookeeperclusters, singular: zookeepercluster }
+  versions:
+    - name: v1beta1
+      served: true
+      storage: true
+      subresources: { status: {} }
+      schema:
+        openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true }
