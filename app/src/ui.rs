@@ -16,6 +16,7 @@ mod number;
 mod pager;
 mod panel;
 mod problem;
+mod textarea;
 mod time;
 
 pub use badge::Badge;
@@ -37,4 +38,5 @@ pub use panel::Panel;
 #[cfg(feature = "ssr")]
 pub use problem::Instead;
 pub use problem::{NotLoaded, Problem, ReturnedProblem};
+pub use textarea::textarea_text;
 pub use time::{Age, Ago, Moment, SoFar};

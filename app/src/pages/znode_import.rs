@@ -7,7 +7,7 @@ use crate::{
     parts::{Differences, EnsembleHeading, PageTitle, ReasonField},
     routes, server_fns,
     state::{use_ensemble_name, use_returned},
-    ui::{Field, Loaded, Panel, ReturnedProblem, drawn},
+    ui::{Field, Loaded, Panel, ReturnedProblem, drawn, textarea_text},
     words::words,
 };
 
@@ -71,8 +71,7 @@ fn Found(found: ImportFound, action: String) -> impl IntoView {
     let ask = (!found.rows.is_empty()).then(|| {
         view! {
             <form class="stack" method="post" enctype="multipart/form-data" action=action>
-                // A browser drops the first line end within this field.
-                <textarea name="lines" hidden="">{format!("\n{}", found.lines)}</textarea>
+                <textarea name="lines" hidden="">{textarea_text(&found.lines)}</textarea>
                 <input type="hidden" name="to" value=found.to.clone()/>
                 {found.replace.then(|| view! { <input type="hidden" name="replace" value="yes"/> })}
                 <Differences rows=found.rows.clone() here=w.in_file there=w.now can_carry=true/>

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::{state::use_returned, words::words};
+use crate::{state::use_returned, ui::textarea_text, words::words};
 
 /// The field.
 #[component]
@@ -12,7 +12,7 @@ pub fn ReasonField() -> impl IntoView {
     view! {
         <div class="field">
             <label for="reason">{w.reason}</label>
-            <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength="500" aria-describedby="reason-note">{typed}</textarea>
+            <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength="500" aria-describedby="reason-note">{textarea_text(&typed)}</textarea>
             <p class="hint" id="reason-note">{w.reason_hint}</p>
         </div>
     }

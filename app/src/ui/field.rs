@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::{Mark, Shape};
+use super::{Mark, Shape, textarea_text};
 
 /// One of the values to choose from: what is sent, and what is read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub fn Field(
     let control = match choices {
         Some(choices) => select(name, value, choices, closed, described.clone(), invalid).into_any(),
         None if rows > 0 => view! {
-            <textarea class="in mono" id=name name=name rows=rows.to_string() disabled=closed aria-describedby=described.clone() aria-invalid=invalid autocomplete="off" spellcheck="false">{value}</textarea>
+            <textarea class="in mono" id=name name=name rows=rows.to_string() disabled=closed aria-describedby=described.clone() aria-invalid=invalid autocomplete="off" spellcheck="false">{textarea_text(&value)}</textarea>
         }
         .into_any(),
         None => view! {

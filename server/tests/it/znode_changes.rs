@@ -1,6 +1,7 @@
 //! Znodes of the shared ensemble, by REST and by page. Each test has a tree of its own.
 
 mod clients;
+mod editor;
 mod trees;
 mod writes;
 
@@ -72,6 +73,42 @@ impl Desk {
 
     async fn text(&self, below: &str) -> String {
         self.znode(below).await.1["data"]["text"].as_str().unwrap_or_default().to_owned()
+    }
+
+    /// Creates an open znode with another client.
+    async fn plant(&self, below: &str, data: &[u8]) {
+        self.other().await.create(&self.at(below), data, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    }
+
+    /// Reads a znode with another client.
+    async fn bytes(&self, below: &str) -> Option<Vec<u8>> {
+        let client = self.other().await;
+        client.sync("/").await.unwrap();
+        client.get_data(&self.at(below)).await.ok().map(|(data, _)| data)
+    }
+
+    /// Opens the page of a change. The panel's user needs the editor's role.
+    async fn form(&self, action: &str, below: &str) -> String {
+        let url = format!("{}{}/znodes/{action}", self.panel.url, self.address);
+        let url = reqwest::Url::parse_with_params(&url, [("path", self.at(below))]).unwrap();
+        self.panel.client.get(url).send().await.unwrap().text().await.unwrap()
+    }
+
+    /// Sends the hidden fields of a page, and these. Returns the status, and the new page or its address.
+    async fn submit(&self, action: &str, page: &str, fields: &[(&str, &str)]) -> (u16, String) {
+        let attribute = |tag: &str, name: &str| {
+            let value = tag.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0;
+            Some(value.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))
+        };
+        let form = page.rsplit_once("multipart/form-data").unwrap_or_else(|| panic!("{page}")).1.split_once("</form>").unwrap().0;
+        let hidden = form.split('<').filter(|tag| tag.contains("type=\"hidden\""));
+        let hidden: Vec<_> = hidden.filter_map(|tag| Some((attribute(tag, "name")?, attribute(tag, "value")?))).collect();
+        let mut sent: Vec<_> = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        sent.extend(fields);
+        sent.push(("reason", "CHG-7"));
+        let answer = self.panel.post(&format!("{}/znodes/{action}", self.address), &sent).await;
+        let status = answer.status().as_u16();
+        (status, if status == 303 { TestPanel::leads_to(&answer) } else { answer.text().await.unwrap() })
     }
 
     /// Another client of the ensemble.

@@ -36,8 +36,7 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         let is_hidden = form.data.is_empty() && page.stat.data_length > 0 && deed == ZnodeDeed::Write;
         let hint = if is_hidden { (w.file_only)(page.stat.data_length.unsigned_abs().into()) } else { (w.most)(MOST_BYTES as u64) };
         view! {
-            // A browser drops the first line end within this field.
-            <Field name="data" label=w.data value=format!("\n{}", form.data) hint rows=16 fault=of(FormField::Data)/>
+            <Field name="data" label=w.data value=form.data.clone() hint rows=16 fault=of(FormField::Data)/>
             <div class="pair">
                 <Field name="written" label=w.written value=form.written().key() choices=written.to_vec()/>
                 <div class="field">

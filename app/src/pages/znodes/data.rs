@@ -61,6 +61,7 @@ fn Shown(page: ZnodePage, data: DataView, query: ZnodeQuery) -> impl IntoView {
             <span class="join" role="group" aria-label=w.show_as>{forms.collect_view()}</span>
             <span class="dim end">{data.packing.map(|(packing, _)| format!("{}, ", packing.name()))}{size}" · "<a href=file rel="external" download="">{w.download}</a></span>
         </div>
-        <div class="data"><pre class=class tabindex="0" role="region" aria-label=w.data>{data.text}</pre></div>
+        // The HTML parser drops a line break that directly follows `<pre>`.
+        <div class="data"><pre class=class tabindex="0" role="region" aria-label=w.data><span>{data.text}</span></pre></div>
     }
 }

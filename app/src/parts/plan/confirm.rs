@@ -6,6 +6,7 @@ use leptos::{either::Either, prelude::*};
 use super::{PlanAsk, command::Command};
 use crate::{
     model::plan::{Intent, Plan, PlanVerdict},
+    ui::textarea_text,
     words::words,
 };
 
@@ -38,7 +39,7 @@ pub fn Confirm(plan: Plan, ask: PlanAsk, reason: RwSignal<String>, changed: Sign
                 <div class="field">
                     <label for="reason">{w.reason}</label>
                     <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength=REASON_LIMIT aria-describedby="reason-note" on:input:target=move |ev| reason.set(ev.target().value())>
-                        {reason.get_untracked()}
+                        {textarea_text(&reason.get_untracked())}
                     </textarea>
                     <p class="hint" id="reason-note">{w.reason_hint}</p>
                 </div>
