@@ -1,5 +1,6 @@
 //! Answers as tables for people. What an answer lacks is a dash.
 
+use app::model::znode::visible;
 use comfy_table::{Table, presets::NOTHING};
 use serde_json::Value;
 
@@ -102,7 +103,7 @@ pub fn operation(operation: &Value) -> String {
 pub fn znode(znode: &Value) -> String {
     let stat = &znode["stat"];
     let [version, bytes, children, changed] = ["version", "dataLength", "numChildren", "mtime"].map(|key| field(stat, key));
-    let head = format!("{}  version {version}  {bytes} bytes  {children} children  changed {changed}", field(znode, "path"));
+    let head = format!("{}  version {version}  {bytes} bytes  {children} children  changed {changed}", visible(&field(znode, "path")));
     let quota = quota(&znode["quota"]);
     match znode["data"]["text"].as_str() {
         Some(text) => format!("{head}{quota}\n{text}"),
@@ -124,7 +125,7 @@ fn quota(quota: &Value) -> String {
 pub fn children(items: &Value) -> String {
     let mut table = table(&["NAME", "CHILDREN", "EPHEMERAL"]);
     for item in rows(items) {
-        table.add_row(["name", "numChildren", "ephemeral"].map(|key| field(item, key)));
+        table.add_row([visible(&field(item, "name")), field(item, "numChildren"), field(item, "ephemeral")]);
     }
     table.trim_fmt()
 }
@@ -133,13 +134,13 @@ pub fn hits(items: &Value) -> String {
     let mut table = table(&["PATH", "FOUND IN", "BYTES", "VERSION"]);
     for item in rows(items) {
         let within = item["excerpt"].as_str().map_or_else(|| "name".to_owned(), str::to_owned);
-        table.add_row([field(item, "path"), within, field(item, "bytes"), field(item, "version")]);
+        table.add_row([visible(&field(item, "path")), within, field(item, "bytes"), field(item, "version")]);
     }
     table.trim_fmt()
 }
 
 pub fn changed(change: &Value) -> String {
-    format!("{}  change {}", field(change, "path"), field(change, "number"))
+    format!("{}  change {}", visible(&field(change, "path")), field(change, "number"))
 }
 
 pub fn changes(items: &Value) -> String {

@@ -96,7 +96,7 @@ async fn read(request: Request) -> Result<Sent> {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
             "file" | "lines" => sent.lines = str::from_utf8(&bytes).map_err(|error| no_text(&bytes, error))?.to_owned(),
-            "to" => text().trim().clone_into(&mut sent.to),
+            "to" => sent.to = text(),
             "replace" => sent.replace = true,
             "on" => sent.chosen.extend(ZnodePath::parse(&text())),
             "only" => sent.only_chosen = true,

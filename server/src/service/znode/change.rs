@@ -73,7 +73,7 @@ impl Services {
         let reason = checked(confirmed.reason)?;
         let session = self.session_of(cx, name, change.path()).await?;
         let prepared = prepare::writes(&session, change).await.map_err(|trouble| trouble.into_error(name, change.path()))?;
-        if let Some(by) = prepared.kept_by.filter(|_| confirmed.typed.trim() != change.path().name()) {
+        if let Some(by) = prepared.kept_by.filter(|_| confirmed.typed.trim() != change.path().name().trim()) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
         }
         let about = Recorded { action: change.deed().action(), reason, path: prepared.leads_to, about: prepared.about, undoes: None };

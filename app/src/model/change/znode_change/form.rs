@@ -102,10 +102,12 @@ impl ZnodeForm {
         let path = path(Field::Path, &self.path)?;
         Ok(match deed {
             ZnodeDeed::Create => {
-                let name = if self.name.trim().is_empty() { Err((Field::Name, FieldFault::Missing)) } else { Ok(self.name.trim()) }?;
+                if self.name.is_empty() {
+                    return Err((Field::Name, FieldFault::Missing));
+                }
                 let mode = ZnodeMode::from_key(or(&self.mode, "persistent"));
                 ZnodeChange::Create {
-                    path: self::path(Field::Name, path.child(name).as_str())?,
+                    path: self::path(Field::Name, path.child(&self.name).as_str())?,
                     data: self.data(file)?,
                     acl: if self.acl.trim().is_empty() { None } else { Some(self.acl()?) },
                     mode: mode.ok_or_else(|| (Field::Mode, FieldFault::NotOffered { value: self.mode.clone() }))?,
@@ -188,7 +190,7 @@ impl ZnodeForm {
 }
 
 fn path(field: Field, text: &str) -> Result<ZnodePath, Wrong> {
-    ZnodePath::parse(or(text.trim(), "/")).map_err(|fault| (field, FieldFault::Znode(ZnodeFault::Path(fault))))
+    ZnodePath::parse(or(text, "/")).map_err(|fault| (field, FieldFault::Znode(ZnodeFault::Path(fault))))
 }
 
 fn number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, Wrong> {

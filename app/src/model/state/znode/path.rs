@@ -110,20 +110,28 @@ impl ZnodePath {
     }
 }
 
-/// A name or a path to be read: characters that hide, or turn the text around them, are written as their code.
+/// Formats a name or a path so that different ones look different.
+///
+/// Invisible characters, direction marks and unusual spaces become codes. A space at either end of a name, or beside another, becomes `␣`.
 pub fn visible(text: &str) -> String {
-    let hides = |c: char| {
+    let is_invisible = |c: char| {
         c.is_control()
+            || c.is_whitespace()
             || matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
     };
-    text.chars().fold(String::with_capacity(text.len()), |mut shown, c| {
-        if hides(c) {
-            shown.extend(c.escape_unicode())
-        } else {
-            shown.push(c)
+    let mut shown = String::with_capacity(text.len());
+    for (index, c) in text.char_indices() {
+        match c {
+            ' ' => {
+                let neighbours = [text[..index].chars().next_back(), text[index + 1..].chars().next()];
+                let is_between_words = neighbours.iter().all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
+                shown.push(if is_between_words { ' ' } else { '␣' });
+            }
+            _ if c == '␣' || is_invisible(c) => shown.extend(c.escape_unicode()),
+            _ => shown.push(c),
         }
-        shown
-    })
+    }
+    shown
 }
 
 impl TryFrom<String> for ZnodePath {
@@ -157,6 +165,15 @@ mod tests {
         assert_eq!(ZnodePath::parse("/a/../b"), Err(PathFault::EmptyOrRelativePart));
         assert_eq!(ZnodePath::parse("/a\u{0}"), Err(PathFault::Character('\u{0}')));
         assert!(ZnodePath::parse("/a b/ü").is_ok());
+    }
+
+    #[test]
+    fn visible_tells_names_with_spaces_apart() {
+        let cases =
+            [("/a b", "/a b"), ("/blue ", "/blue␣"), ("/a / b", "/a␣/␣b"), ("a  b", "a␣␣b"), ("a\u{a0}", r"a\u{a0}"), ("␣", r"\u{2423}")];
+        for (name, shown) in cases {
+            assert_eq!(visible(name), shown);
+        }
     }
 
     #[test]
