@@ -179,7 +179,7 @@ fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Opt
 
 fn parse(path: &str) -> Result<ZnodePath> {
     let path = ZnodePath::asked(path);
-    ZnodePath::parse(path).map_err(|fault| {
+    ZnodePath::parse_input(path).map_err(|fault| {
         Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not take the path for one of a znode")
     })
 }

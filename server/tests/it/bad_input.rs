@@ -125,7 +125,7 @@ async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_
         url.query_pairs_mut().append_pair("path", path);
         panel.client.get(url).send().await.unwrap()
     };
-    for malformed in ["/a//b", "/a/../b", "/a\u{0}b"] {
+    for malformed in ["/a//b", "/a/../b", "/a\u{0}b", "/\u{1f600}", &"/x".repeat(2_000)] {
         let answer = open(malformed).await;
         assert_eq!(answer.status(), StatusCode::UNPROCESSABLE_ENTITY, "{malformed:.20}");
     }
@@ -136,7 +136,7 @@ async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_
     assert!(text(open("/").await).await.contains(r">a\u{202e}b<"), "a name does not turn its row around");
     let searched = open("no-slash").await;
     assert!(TestPanel::leads_to(&searched).contains("/znodes/find?text=no-slash"), "what is no path is searched for");
-    for gone in ["/no/such", &"/x".repeat(2_000)] {
+    for gone in ["/no/such", &"/x".repeat(256)] {
         assert_eq!(open(gone).await.status(), StatusCode::NOT_FOUND, "{gone:.20}");
     }
     let shown = open("/blob").await;

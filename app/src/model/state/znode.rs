@@ -13,7 +13,7 @@ pub mod usage;
 pub use acl::{Acl, AclFault};
 pub use format::DataFormat;
 pub use pasted::pasted;
-pub use path::{PathFault, ZnodePath, visible};
+pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault, ZnodePath, visible};
 
 /// Children on one page of the tree.
 pub const CHILDREN_PAGE: u32 = 200;

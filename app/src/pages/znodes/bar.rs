@@ -17,7 +17,7 @@ use crate::{
 #[component]
 pub fn Bar(name: EnsembleName, path: String) -> impl IntoView {
     let w = &words().znodes;
-    let here = ZnodePath::parse(&path).unwrap_or_else(|_| ZnodePath::root());
+    let here = ZnodePath::parse_input(&path).unwrap_or_else(|_| ZnodePath::root());
     let last = here.ancestry().len() - 1;
     let own = name.clone();
     let parts = here.ancestry().into_iter().enumerate().map(|(i, path)| part(&own, path, i == last)).collect_view();

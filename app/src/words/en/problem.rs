@@ -17,7 +17,7 @@ use crate::{
         pod_template::PodKey,
         setting::SettingFault,
         size::SizeFault,
-        znode::PathFault,
+        znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault},
     },
     routes::Returned,
     words::time::Span,
@@ -303,6 +303,7 @@ pub fn path_fault(fault: PathFault) -> String {
         PathFault::NotAbsolute => "It must start with “/”.".into(),
         PathFault::TrailingSlash => "It must not end with “/”.".into(),
         PathFault::EmptyOrRelativePart => "No part of it may be empty, “.” or “..”.".into(),
+        PathFault::TooLong => format!("It may have at most {MAX_PATH_DEPTH} levels and {MAX_PATH_BYTES} bytes."),
         PathFault::Character(c) => format!("ZooKeeper refuses the character U+{:04X}.", u32::from(c)),
     }
 }

@@ -17,7 +17,7 @@ use crate::{
         pod_template::PodKey,
         setting::SettingFault,
         size::SizeFault,
-        znode::PathFault,
+        znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault},
     },
     routes::Returned,
     words::time::Span,
@@ -282,6 +282,7 @@ pub fn path_fault(fault: PathFault) -> String {
         PathFault::NotAbsolute => "必须以“/”开头。".into(),
         PathFault::TrailingSlash => "不能以“/”结尾。".into(),
         PathFault::EmptyOrRelativePart => "任何一段都不能为空、“.”或“..”。".into(),
+        PathFault::TooLong => format!("最多 {MAX_PATH_DEPTH} 层、{MAX_PATH_BYTES} 字节。"),
         PathFault::Character(c) => format!("ZooKeeper 不接受字符 U+{:04X}。", u32::from(c)),
     }
 }

@@ -98,7 +98,7 @@ async fn read(request: Request) -> Result<Sent> {
             "file" | "lines" => sent.lines = str::from_utf8(&bytes).map_err(|error| no_text(&bytes, error))?.to_owned(),
             "to" => sent.to = text(),
             "replace" => sent.replace = true,
-            "on" => sent.chosen.extend(ZnodePath::parse(&text())),
+            "on" => sent.chosen.extend(ZnodePath::parse_input(&text())),
             "only" => sent.only_chosen = true,
             "reason" => sent.reason = Some(text()),
             _ => {}
@@ -115,7 +115,7 @@ async fn read(request: Request) -> Result<Sent> {
 fn records(sent: &Sent) -> Result<Vec<Record>> {
     let mut records = api::records(&sent.lines)?;
     if !sent.to.is_empty() {
-        let to = ZnodePath::parse(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
+        let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         for record in &mut records {
             record.path = record.path.moved(&from, &to).unwrap_or_else(|| record.path.clone());

@@ -190,7 +190,7 @@ impl ZnodeForm {
 }
 
 fn path(field: Field, text: &str) -> Result<ZnodePath, Wrong> {
-    ZnodePath::parse(or(text, "/")).map_err(|fault| (field, FieldFault::Znode(ZnodeFault::Path(fault))))
+    ZnodePath::parse_input(or(text, "/")).map_err(|fault| (field, FieldFault::Znode(ZnodeFault::Path(fault))))
 }
 
 fn number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, Wrong> {

@@ -4,6 +4,10 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+/// Limits of a path in a request. Reading a znode costs its length times its depth.
+pub const MAX_PATH_BYTES: usize = 32_000;
+pub const MAX_PATH_DEPTH: usize = 256;
+
 /// An absolute path that ZooKeeper accepts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
@@ -20,6 +24,8 @@ pub enum PathFault {
     EmptyOrRelativePart,
     /// Has a character that ZooKeeper refuses.
     Character(char),
+    /// Exceeds [`MAX_PATH_BYTES`] or [`MAX_PATH_DEPTH`].
+    TooLong,
 }
 
 impl fmt::Display for PathFault {
@@ -34,7 +40,18 @@ impl ZnodePath {
         Self("/".into())
     }
 
-    /// Checks a path.
+    /// Checks a path from a request: also its size, and the characters that Java's surrogate range and private use area exclude.
+    pub fn parse_input(text: &str) -> Result<Self, PathFault> {
+        if text.len() > MAX_PATH_BYTES || text.matches('/').count() > MAX_PATH_DEPTH {
+            return Err(PathFault::TooLong);
+        }
+        match text.chars().find(|c| matches!(c, '\u{e000}'..='\u{efff}' | '\u{10000}'..)) {
+            Some(refused) => Err(PathFault::Character(refused)),
+            None => Self::parse(text),
+        }
+    }
+
+    /// Checks a stored path, which may predate the limits of [`Self::parse_input`].
     pub fn parse(text: &str) -> Result<Self, PathFault> {
         let refused = |c: &char| matches!(*c, '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}');
         if !text.starts_with('/') {
@@ -165,6 +182,14 @@ mod tests {
         assert_eq!(ZnodePath::parse("/a/../b"), Err(PathFault::EmptyOrRelativePart));
         assert_eq!(ZnodePath::parse("/a\u{0}"), Err(PathFault::Character('\u{0}')));
         assert!(ZnodePath::parse("/a b/ü").is_ok());
+    }
+
+    #[test]
+    fn input_is_limited_in_length_depth_and_characters() {
+        assert!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH)).is_ok());
+        assert_eq!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH + 1)), Err(PathFault::TooLong));
+        assert_eq!(ZnodePath::parse_input(&format!("/{}", "a".repeat(MAX_PATH_BYTES))), Err(PathFault::TooLong));
+        assert_eq!(ZnodePath::parse_input("/\u{1f600}"), Err(PathFault::Character('\u{1f600}')));
     }
 
     #[test]

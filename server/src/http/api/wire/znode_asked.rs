@@ -139,7 +139,7 @@ pub struct UndoZnodeChange {
 impl CreateZnode {
     /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
-        let path = ZnodePath::parse(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+        let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
         let form = ZnodeForm {
             path: path.parent().unwrap_or_else(ZnodePath::root).to_string(),
             name: path.name().to_owned(),

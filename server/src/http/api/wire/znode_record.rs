@@ -69,7 +69,7 @@ pub struct ZnodesImported {
 impl ZnodeRecord {
     /// The znode that it means.
     pub fn read(self) -> Result<Record> {
-        let path = ZnodePath::parse(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+        let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
         let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
         let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::Acl { entry }));
@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn a_znode_goes_out_and_comes_in_unchanged() {
         for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
-            let record = Record { path: ZnodePath::parse("/a b/ü").unwrap(), data, acl: vec!["ip:10.0.0.0/8:r".parse().unwrap()] };
+            let record = Record { path: ZnodePath::parse_input("/a b/ü").unwrap(), data, acl: vec!["ip:10.0.0.0/8:r".parse().unwrap()] };
             let line = record.line();
             assert_eq!(line.lines().count(), 1);
             assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().read().unwrap(), record);
