@@ -1,5 +1,6 @@
 //! Znodes of the shared ensemble, by REST and by page. Each test has a tree of its own.
 
+mod acls;
 mod clients;
 mod editor;
 mod trees;

@@ -1,5 +1,6 @@
 //! Changes of znodes: what can be done to one, what is typed for it, and what stands in its way.
 
+mod acl_text;
 mod conflict;
 mod deed;
 mod form;
@@ -8,6 +9,7 @@ mod mode;
 mod obstacle;
 mod quota;
 
+pub use acl_text::parse_acl;
 pub use conflict::Conflict;
 pub use deed::ZnodeDeed;
 pub use form::{Written, ZnodeForm};

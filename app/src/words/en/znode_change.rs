@@ -192,6 +192,7 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::Hex => "Enter pairs of hexadecimal digits.".into(),
         ZnodeFault::Base64 => "Invalid base64.".into(),
         ZnodeFault::Acl { entry } => format!("“{entry}” is not an ACL entry. Use scheme:id:permissions, e.g. world:anyone:cdrwa."),
+        ZnodeFault::NotADigest => "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. To compute it: printf %s USER:PASSWORD | openssl sha1 -binary | base64".into(),
         ZnodeFault::Line { line, fault: None } => format!("Line {line} is not an exported znode."),
         ZnodeFault::Line { line, fault: Some(why) } => format!("Line {line}: {}", fault(why)),
         ZnodeFault::TooLong { bytes: all, most } => format!("{} is too large. The limit is {}.", bytes(*all), bytes(*most)),

@@ -170,6 +170,10 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::Hex => "请输入成对的十六进制数字。".into(),
         ZnodeFault::Base64 => "不是有效的 base64。".into(),
         ZnodeFault::Acl { entry } => format!("“{entry}”不是 ACL 条目。请写 scheme:id:权限，例如 world:anyone:cdrwa。"),
+        ZnodeFault::NotADigest => {
+            "digest 条目需要哈希值而不是密码：digest:USER:HASH:cdrwa。计算方法：printf %s USER:PASSWORD | openssl sha1 -binary | base64"
+                .into()
+        }
         ZnodeFault::Line { line, fault: None } => format!("第 {line} 行不是导出的 znode。"),
         ZnodeFault::Line { line, fault: Some(why) } => format!("第 {line} 行：{}", fault(why)),
         ZnodeFault::TooLong { bytes: all, most } => format!("{} 过大。上限为 {}。", bytes(*all), bytes(*most)),

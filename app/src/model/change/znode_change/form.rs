@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{MOST_BYTES, QuotaLimit, QuotaLimits, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode};
+use super::{MOST_BYTES, QuotaLimit, QuotaLimits, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
 use crate::model::{
     create::{Field, FieldFault},
     state::quantity::Quantity,
@@ -147,12 +147,8 @@ impl ZnodeForm {
     }
 
     fn acl(&self) -> Result<Vec<Acl>, Wrong> {
-        let entries: Vec<&str> = self.acl.split_whitespace().flat_map(|line| line.split(',')).filter(|entry| !entry.is_empty()).collect();
-        let wrong = |entry: &str| (Field::Acl, FieldFault::Znode(ZnodeFault::Acl { entry: entry.chars().take(200).collect() }));
-        if entries.is_empty() {
-            return Err((Field::Acl, FieldFault::Missing));
-        }
-        entries.into_iter().map(|entry| entry.parse().map_err(|_| wrong(entry))).collect()
+        let acl = parse_acl(&self.acl).map_err(|fault| (Field::Acl, FieldFault::Znode(fault)))?;
+        if acl.is_empty() { Err((Field::Acl, FieldFault::Missing)) } else { Ok(acl) }
     }
 
     /// What is typed for a limit of a quota.

@@ -74,8 +74,17 @@ pub enum ZnodeFault {
     Base64,
     /// An entry of an ACL that is none.
     Acl { entry: String },
+    /// A digest entry without a hash.
+    NotADigest,
     /// A line of a file that is no exported znode, and why where that is known.
     Line { line: u32, fault: Option<Box<ZnodeFault>> },
     /// More bytes than a znode may hold.
     TooLong { bytes: u64, most: u64 },
+}
+
+impl ZnodeFault {
+    /// Quotes a malformed ACL entry, unless it may hold a password.
+    pub fn bad_acl_entry(text: &str) -> Self {
+        if text.to_lowercase().contains("digest") { Self::NotADigest } else { Self::Acl { entry: text.chars().take(200).collect() } }
+    }
 }

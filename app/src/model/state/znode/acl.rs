@@ -29,6 +29,8 @@ pub struct AclFault;
 
 /// What stands in place of a digest.
 const MASK: &str = ":x";
+/// Sizes of SHA-1, the default, and of the stronger hashes that `DigestAuthenticationProvider.digestAlg` can name.
+const HASH_BYTES: [usize; 5] = [20, 28, 32, 48, 64];
 
 impl Acl {
     /// The same without its secret: a digest is as good as a password to whoever can try many. Servers do so for readers without ADMIN.
@@ -46,6 +48,16 @@ impl Acl {
     pub fn is_masked(&self) -> bool {
         self.scheme == "digest" && self.id.ends_with(MASK)
     }
+
+    /// Whether this digest entry holds something other than a hash, usually a password. No client can ever match it.
+    pub fn has_invalid_digest(&self) -> bool {
+        let is_hash = |text: &str| {
+            let digits = text.trim_end_matches('=');
+            let is_base64 = text.len().is_multiple_of(4) && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
+            is_base64 && HASH_BYTES.contains(&(digits.len() * 3 / 4))
+        };
+        self.scheme == "digest" && !self.is_masked() && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
+    }
 }
 
 impl fmt::Display for Acl {
@@ -62,8 +74,8 @@ impl FromStr for Acl {
     fn from_str(text: &str) -> Result<Self, AclFault> {
         let (scheme, rest) = text.split_once(':').ok_or(AclFault)?;
         let (id, letters) = rest.rsplit_once(':').ok_or(AclFault)?;
-        let known = !letters.is_empty() && letters.chars().all(|letter| "cdrwa".contains(letter));
-        if scheme.is_empty() || !known || (id.is_empty() && scheme != "auth") {
+        let known = letters.chars().all(|letter| "cdrwa".contains(letter));
+        if scheme.is_empty() || !known || (id.is_empty() && scheme == "world") {
             return Err(AclFault);
         }
         let has = |letter| letters.contains(letter);
@@ -78,11 +90,17 @@ mod tests {
 
     #[test]
     fn an_entry_is_written_as_it_is_read() {
-        for text in ["world:anyone:cdrwa", "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw", "auth::cdrwa", "ip:10.0.0.0/8:r", "x509:CN=a:b:r"]
-        {
+        for text in [
+            "world:anyone:cdrwa",
+            "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw",
+            "auth::cdrwa",
+            "ip:10.0.0.0/8:r",
+            "x509:CN=a:b:r",
+            "world:anyone:",
+        ] {
             assert_eq!(text.parse::<Acl>().unwrap().to_string(), text);
         }
-        for text in ["", "world", "world:anyone", "world:anyone:", "world:anyone:x", ":anyone:r", "world::r"] {
+        for text in ["", "world", "world:anyone", "world:anyone:x", ":anyone:r", "world::r"] {
             assert_eq!(text.parse::<Acl>(), Err(AclFault), "{text}");
         }
     }

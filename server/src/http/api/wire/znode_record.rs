@@ -72,7 +72,7 @@ impl ZnodeRecord {
         let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
         let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
-        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::Acl { entry }));
+        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
         Ok(Record { path, data, acl: entries.into_iter().map(entry).collect::<Result<_>>()? })
     }
 }

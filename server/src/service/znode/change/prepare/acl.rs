@@ -12,14 +12,24 @@ pub fn whole(path: &ZnodePath, acl: Vec<Acl>) -> Result<Vec<Acl>, Trouble> {
     if acl.iter().any(Acl::is_masked) { Err(Trouble::blocked(path, ZnodeObstacle::HiddenAcl)) } else { Ok(acl) }
 }
 
-/// What a person typed, with the digests that they were not shown.
-pub fn unmasked(path: &ZnodePath, typed: &[Acl], now: Vec<Acl>) -> Result<Vec<Acl>, Trouble> {
-    let known = |entry: &Acl| now.iter().find(|own| !own.is_masked() && (*own).clone().masked().id == entry.id).map(|own| own.id.clone());
-    let restored = typed.iter().map(|entry| match entry.is_masked() {
-        true => known(entry).map(|id| Acl { id, ..entry.clone() }),
-        false => Some(entry.clone()),
-    });
-    restored.collect::<Option<Vec<_>>>().ok_or_else(|| Trouble::blocked(path, ZnodeObstacle::HiddenAcl))
+/// Puts the current digests back in place of their masks.
+///
+/// A user may have several, while a password is rotated. Each is used once: first by an entry with its permissions, then in order.
+pub fn unmasked(path: &ZnodePath, typed: &[Acl], mut now: Vec<Acl>) -> Result<Vec<Acl>, Trouble> {
+    now.retain(|entry| entry.scheme == "digest" && !entry.is_masked());
+    let mut acl = typed.to_vec();
+    for needs_same_permissions in [true, false] {
+        for entry in acl.iter_mut().filter(|entry| entry.is_masked()) {
+            let is_meant = |current: &Acl| {
+                let shown = current.clone().masked();
+                if needs_same_permissions { shown == *entry } else { shown.id == entry.id }
+            };
+            if let Some(index) = now.iter().position(is_meant) {
+                entry.id = now.remove(index).id;
+            }
+        }
+    }
+    whole(path, acl)
 }
 
 #[cfg(test)]
@@ -36,5 +46,13 @@ mod tests {
         assert_eq!(unmasked(&path("/a"), &acl("digest:ann:x:r"), acl("digest:ann:hash:rw")).unwrap(), acl("digest:ann:hash:r"));
         assert!(unmasked(&path("/a"), &acl("digest:bob:x:r"), acl("digest:ann:hash:rw")).is_err());
         assert!(unmasked(&path("/a"), &acl("digest:ann:x:r"), acl("digest:ann:x:rw")).is_err());
+    }
+
+    #[test]
+    fn two_digests_of_one_user_both_survive() {
+        let acl = |entries: &[&str]| entries.iter().map(|entry| entry.parse().unwrap()).collect::<Vec<Acl>>();
+        let now = acl(&["digest:ann:old:r", "digest:ann:new:rw"]);
+        assert_eq!(unmasked(&path("/a"), &acl(&["digest:ann:x:r", "digest:ann:x:rw"]), now.clone()).unwrap(), now);
+        assert_eq!(unmasked(&path("/a"), &acl(&["digest:ann:x:rw"]), now).unwrap(), acl(&["digest:ann:new:rw"]));
     }
 }

@@ -1,0 +1,28 @@
+//! ACLs with unusual entries, and those that would lock Menagerie out.
+
+use super::*;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn entries_keep_commas_spaces_and_empty_permissions() {
+    let desk = Desk::new("entries").await;
+    let acl = ["world:anyone:cdrwa", "digest:Lee, Ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r", "ip:10.0.0.0/8:"];
+    desk.done("create", json!({ "path": desk.at("/a"), "acl": acl })).await;
+    let before = desk.other().await.get_acl(&desk.at("/a")).await.unwrap().0;
+    let ids: Vec<_> = before.iter().map(zookeeper_client::Acl::id).collect();
+    assert_eq!(ids, ["anyone", "Lee, Ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=", "10.0.0.0/8"]);
+
+    edits(&desk.panel).await;
+    let page = desk.form("acl", "/a").await;
+    let shown = "world:anyone:cdrwa\ndigest:Lee, Ann:x:r\nip:10.0.0.0/8:\n";
+    assert!(page.contains(shown), "{page}");
+    assert_eq!(desk.submit("acl", &page, &[("acl", shown)]).await.0, 303);
+    assert_eq!(desk.other().await.get_acl(&desk.at("/a")).await.unwrap().0, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn password_in_place_of_a_digest_is_refused() {
+    let desk = Desk::new("password").await;
+    let refused = desk.refused("acl", json!({ "path": desk.root, "version": 0, "acl": ["digest:app:example-password:cdrwa"] })).await;
+    assert!(refused.contains("takes a hash") && !refused.contains("example-password"), "{refused}");
+    assert_eq!(desk.bytes("").await.unwrap(), b"root");
+}
