@@ -10,6 +10,7 @@ pub mod four_letter;
 pub mod log;
 pub mod login;
 pub mod mntr;
+mod null_data;
 pub mod reconfig;
 pub(crate) mod refusal;
 pub mod session;

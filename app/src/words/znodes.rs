@@ -32,6 +32,7 @@ pub struct Znodes {
     pub cut: fn(u64, u64) -> String,
     pub download: &'static str,
     pub no_data: &'static str,
+    pub null_data: &'static str,
     pub denied: &'static str,
     pub holder: &'static str,
     pub holder_note: &'static str,

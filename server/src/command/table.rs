@@ -106,6 +106,7 @@ pub fn znode(znode: &Value) -> String {
     let head = format!("{}  version {version}  {bytes} bytes  {children} children  changed {changed}", visible(&field(znode, "path")));
     let quota = quota(&znode["quota"]);
     match znode["data"]["text"].as_str() {
+        Some(_) if znode["data"]["null"] == true => format!("{head}  null data{quota}\n"),
         Some(text) => format!("{head}{quota}\n{text}"),
         None => format!("{head}{quota}\n(the ACL doesn't permit Menagerie to read the data)"),
     }

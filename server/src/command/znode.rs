@@ -232,4 +232,7 @@ pub struct Data {
     /// A file with the data, or - for the standard input.
     #[arg(long)]
     pub file: Option<PathBuf>,
+    /// Null data, which some clients treat differently from empty data.
+    #[arg(long)]
+    pub null: bool,
 }

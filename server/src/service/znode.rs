@@ -108,7 +108,7 @@ impl Services {
             Ok(session.data_and_stat(&path).await?)
         };
         let (data, stat) = read.await.map_err(|trouble: Trouble| trouble.into_error(name, &path))?;
-        Ok((path, data, stat.version))
+        Ok((path, data.unwrap_or_default(), stat.version))
     }
 
     async fn read_page(
@@ -188,7 +188,9 @@ async fn data(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQue
     if stat.data_length > LONGEST_DATA {
         return Ok(Some(view::untold(stat.data_length.unsigned_abs().into())));
     }
-    Ok(allowed(session.data(path)).await?.map(|bytes| shown::of(path.as_str(), &bytes, &query.form)))
+    let Some((data, _)) = allowed(session.data_and_stat(path)).await? else { return Ok(None) };
+    let view = shown::of(path.as_str(), data.as_deref().unwrap_or_default(), &query.form);
+    Ok(Some(DataView { is_null: data.is_none(), ..view }))
 }
 
 /// What the ACL refuses is absent, not an error, as long as the stat is told.

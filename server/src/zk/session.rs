@@ -21,6 +21,8 @@ use tokio::{
 };
 use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 
+use super::null_data::Relay;
+
 /// A session that nobody used for so long is closed.
 const IDLE: Duration = Duration::from_secs(60);
 /// The time for a member to take a session. It is a write of the whole ensemble: 3.5 ms usually, 18 ms at worst (3.8).
@@ -96,6 +98,7 @@ impl NoSession {
 #[derive(Clone)]
 pub struct Session {
     pub(super) client: Client,
+    _relay: Arc<Relay>,
     /// The pod that it goes through.
     pub pod: String,
     pub(super) reads_many: bool,
@@ -171,12 +174,15 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as
     for host in hosts {
         let told = logins.iter().map(|(credential, _)| credential).filter(|credential| host.by_tls || credential.scheme != Scheme::Tls);
         let names = told.map(|credential| credential.user.clone()).collect();
-        let address = host.address.to_string();
+        let Ok(relay) = Relay::open(host.address).await.map(Arc::new) else { continue };
+        let address = relay.address.to_string();
         let connector = Client::connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
         let connector = logins.iter().fold(connector, signed_in);
         let connecting = connector.connect(&address);
         match timeout(if host.by_tls { CONNECT + HANDSHAKE } else { CONNECT }, connecting).await {
-            Ok(Ok(client)) => return Ok(Session { client, pod: host.pod.clone(), reads_many: host.reads_many, known_as, names }),
+            Ok(Ok(client)) => {
+                return Ok(Session { client, _relay: relay, pod: host.pod.clone(), reads_many: host.reads_many, known_as, names });
+            }
             Ok(Err(error)) => last = Some(error),
             Err(_) => last = Some(Error::Timeout),
         }

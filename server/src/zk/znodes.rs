@@ -18,8 +18,9 @@ use futures::future::join_all;
 use tokio::time::timeout;
 use zookeeper_client::Error;
 
-use super::session::Session;
+use super::{null_data, session::Session};
 pub use cache::{Names, NamesCache};
+pub use many::Answer;
 pub use walk::{Found, Step, Walk};
 pub use watch::Watches;
 pub use write::{Write, WriteError};
@@ -95,14 +96,14 @@ impl Session {
         answer(self.client.count_descendants_number(path.as_str())).await.ok().map(|below| below as u64 + 1)
     }
 
-    /// A znode's bytes.
+    /// A znode's bytes. Null data counts as empty.
     pub async fn data(&self, path: &ZnodePath) -> Result<Vec<u8>, ReadError> {
         answer(self.client.get_data(path.as_str())).await.map(|(data, _)| data)
     }
 
-    /// A znode's bytes with the stat that belongs to them.
-    pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Vec<u8>, Stat), ReadError> {
-        answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (data, convert::stat(&stat)))
+    /// A znode's data, `None` if it is null, with the stat that belongs to it.
+    pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
+        answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (null_data::from_wire(data, &stat), convert::stat(&stat)))
     }
 
     /// A znode's ACL with its digests, as far as the server tells them: never for a person, and for the log neither.

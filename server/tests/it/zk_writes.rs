@@ -23,7 +23,7 @@ async fn a_write_whose_answer_is_lost_is_found_made() {
     let acl = vec!["world:anyone:cdrwa".parse().unwrap()];
     let create = |below: &str| Write::Create {
         path: path(below),
-        data: b"first".to_vec(),
+        data: Some(b"first".to_vec()),
         acl: acl.clone(),
         mode: ZnodeMode::Persistent,
         ttl_s: None,
@@ -31,7 +31,7 @@ async fn a_write_whose_answer_is_lost_is_found_made() {
     near.write(&[create(""), create("/there")]).await.unwrap();
 
     wire.becomes(Mode::Unanswered);
-    let set = |version| Write::Set { path: path("/there"), data: b"second".to_vec(), version };
+    let set = |version| Write::Set { path: path("/there"), data: Some(b"second".to_vec()), version };
     let together = [set(0), create("/new"), Write::Delete { path: path("/new"), version: 0 }];
     let lost = near.write(&together).await.expect_err("no answer comes");
     assert_eq!((lost.done, lost.sent), (0, 3));

@@ -3,6 +3,7 @@
 mod acls;
 mod clients;
 mod editor;
+mod null_data;
 mod trees;
 mod writes;
 
@@ -13,11 +14,13 @@ use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{
     events::Events,
+    kazoo::kazoo,
     members::{Members, connector},
     packages::multipart,
     panel::{TestPanel, known, signed_in},
     people::{Program, edits, program, somebody},
     postgres::TestDatabase,
+    shell::Shell,
 };
 
 struct Desk {
@@ -74,6 +77,16 @@ impl Desk {
 
     async fn text(&self, below: &str) -> String {
         self.znode(below).await.1["data"]["text"].as_str().unwrap_or_default().to_owned()
+    }
+
+    async fn kazoo(&self, lines: &[&str]) -> Value {
+        kazoo(&Members::shared().await.addresses[0].to_string(), &self.root, lines).await
+    }
+
+    /// Runs `menagerie znodes VERB ENSEMBLE ARGUMENTS`.
+    async fn command(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
+        let ensemble = self.address.trim_start_matches("/ensembles/");
+        Shell::new(&self.panel.url, &self.editor.secret).says(&[&["znodes", verb, ensemble], arguments].concat()).await
     }
 
     /// Creates an open znode with another client.

@@ -15,6 +15,7 @@ pub mod environment;
 pub mod events;
 pub mod identity;
 pub mod installed;
+pub mod kazoo;
 pub mod kube;
 pub mod kubelet;
 pub mod labelled;

@@ -31,8 +31,8 @@ pub enum ZnodeChange {
     Create {
         /// Where; a sequential one gets its number behind it.
         path: ZnodePath,
-        /// What it holds.
-        data: Vec<u8>,
+        /// Its data; `None` for null.
+        data: Option<Vec<u8>>,
         /// That of its parent where there is none.
         acl: Option<Vec<Acl>>,
         /// How it lives.
@@ -44,8 +44,8 @@ pub enum ZnodeChange {
     Write {
         /// Of which znode.
         path: ZnodePath,
-        /// The new data.
-        data: Vec<u8>,
+        /// The new data; `None` for null.
+        data: Option<Vec<u8>>,
         /// The version that was read.
         version: i32,
     },

@@ -113,6 +113,8 @@ impl Packing {
 pub struct DataView {
     /// All bytes.
     pub bytes: u64,
+    /// Whether the data is null, which some clients treat differently from empty data.
+    pub is_null: bool,
     /// How it is packed, and the bytes inside: those are what the forms show.
     pub packing: Option<(Packing, u64)>,
     /// What it is, where it can be decoded.

@@ -28,7 +28,9 @@ pub fn Data(page: ZnodePage, query: ZnodeQuery) -> impl IntoView {
     let path = visible(page.path.as_str());
     let body = match page.data.clone() {
         None => EitherOf3::A(view! { <p class="data soft">{w.denied}</p> }),
-        Some(data) if data.bytes == 0 && data.format.is_none() => EitherOf3::B(view! { <p class="data soft">{w.no_data}</p> }),
+        Some(data) if data.bytes == 0 && data.format.is_none() => {
+            EitherOf3::B(view! { <p class="data soft">{if data.is_null { w.null_data } else { w.no_data }}</p> })
+        }
         Some(data) => EitherOf3::C(view! { <Shown page=page.clone() data query/> }),
     };
     view! {

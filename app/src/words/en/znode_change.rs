@@ -55,6 +55,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     written_as: |written| match written {
         Written::Text => "Text",
         Written::Json => "JSON, checked before saving",
+        Written::Null => "Text, or null if empty",
         Written::Hex => "Hex",
     },
     most: |most| format!("At most {}.", bytes(most)),

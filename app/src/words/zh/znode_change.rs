@@ -56,6 +56,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     written_as: |written| match written {
         Written::Text => "文本",
         Written::Json => "JSON，保存前校验",
+        Written::Null => "文本，留空则为 null",
         Written::Hex => "十六进制",
     },
     most: |most| format!("最多 {}。", bytes(most)),

@@ -33,13 +33,13 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
             show(out, &found, table::hits)
         }
         Znodes::Create { at, data, mode, ttl } => {
-            let mut body = json!({ "path": at.path, "mode": mode, "ttlSeconds": ttl, "reason": at.reason });
+            let mut body = json!({ "path": at.path, "mode": mode, "ttlSeconds": ttl, "null": data.null, "reason": at.reason });
             body["base64"] = bytes(data)?.into();
             changed(remote, out, &at.ensemble, "create", &body).await
         }
         Znodes::Set { at, data, version } => {
             let version = or_current(remote, at, "version", *version).await?;
-            change(remote, out, at, "write", json!({ "version": version, "base64": bytes(data)? })).await
+            change(remote, out, at, "write", json!({ "version": version, "base64": bytes(data)?, "null": data.null })).await
         }
         Znodes::Acl { at, entries, version, all } => {
             let version = or_current(remote, at, "aversion", *version).await?;

@@ -16,6 +16,8 @@ use super::{super::Failure, export::Export};
 
 const DATA: &str = "%data";
 const ACL: &str = "%acl";
+/// An empty file that says that empty data is null.
+const NULL: &str = "%null";
 
 /// Writes an export into a folder, which stands for the znode that it begins with. Znodes of an earlier export that are gone go there, too, once all has come.
 pub async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
@@ -37,8 +39,16 @@ fn write_one(folder: &Path, znode: &Value) -> io::Result<()> {
         Some(base64) => fs::write(folder.join(DATA), STANDARD.decode(base64).map_err(io::Error::other)?),
         None => fs::write(folder.join(DATA), znode["text"].as_str().unwrap_or_default()),
     }?;
+    write_or_remove(&folder.join(NULL), (znode["null"] == true).then(String::new))?;
     let acl: Vec<&str> = znode["acl"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     fs::write(folder.join(ACL), acl.join("\n") + "\n")
+}
+
+fn write_or_remove(file: &Path, text: Option<String>) -> io::Result<()> {
+    match text {
+        Some(text) => fs::write(file, text),
+        None => unless(ErrorKind::NotFound, fs::remove_file(file)),
+    }
 }
 
 /// Removes what an export wrote there, and nothing else.
@@ -47,7 +57,7 @@ fn remove(folder: &Path) -> io::Result<()> {
         return Ok(());
     }
     children(folder)?.iter().try_for_each(|child| remove(child))?;
-    [DATA, ACL].iter().try_for_each(|name| unless(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
+    [DATA, ACL, NULL].iter().try_for_each(|name| unless(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
     unless(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
@@ -64,7 +74,11 @@ pub fn read(from: PathBuf) -> impl Iterator<Item = Result<Value, Failure>> {
             let optional = |name| unless(ErrorKind::NotFound, fs::read(folder.join(name)));
             let acl = String::from_utf8_lossy(&optional(ACL)?).into_owned();
             let acl: Vec<&str> = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).collect();
-            Ok(json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl }))
+            let mut znode = json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl });
+            if folder.join(NULL).exists() {
+                znode["null"] = true.into();
+            }
+            Ok(znode)
         };
         Some(read().map_err(|error: io::Error| Failure::Usage(format!("could not read {}: {error}", folder.display()))))
     })

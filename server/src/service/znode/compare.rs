@@ -94,9 +94,9 @@ impl Services {
             let (from, to) = (join(&path, below)?, join(&other, below)?);
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             let session = self.session_of(cx, name, &from).await?;
-            let read = async { Ok::<_, Trouble>((session.data(&from).await?, session.acl(&from).await?)) };
+            let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?.0, session.acl(&from).await?)) };
             let (data, acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
-            records.push(Record { path: to, data, acl });
+            records.push(Record { path: to, data, may_be_null: false, acl });
         }
         self.import_znodes(cx, &with, records, (true, reason, false)).await
     }
@@ -160,7 +160,7 @@ async fn piece(mut here: Tree, mut there: Tree, mut page: ComparePage) -> Result
         page.read += 1;
         let [own, other] = [own, other].map(|taken| if let Some((_, Step::Found(found))) = taken { Some(found.data) } else { None });
         if own != other {
-            let bytes = |data: Option<Vec<u8>>| data.map(|data| data.len() as u64);
+            let bytes = |found: Option<Option<Vec<u8>>>| found.map(|data| data.map_or(0, |bytes| bytes.len() as u64));
             page.rows.push(Difference { below: below.clone(), here: bytes(own), there: bytes(other) });
         }
         // The trees themselves have no path below them, with which a piece could go on.

@@ -15,7 +15,7 @@ use crate::{
     service::Services,
     zk::{
         session::Session,
-        znodes::{ReadError, Step, Walk},
+        znodes::{Answer, ReadError, Step, Walk},
     },
 };
 
@@ -50,13 +50,15 @@ impl Services {
 
 async fn differences(session: &Session, root: &ZnodePath, records: &[Record]) -> Result<(Vec<Difference>, bool), ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-    let of_file = session.look_at(&paths, |index, found| {
-        let (Record { path, data, .. }, now) = (&records[index], found.map(|(data, _)| data));
-        (now != Some(data)).then(|| Difference {
-            below: path.to_string(),
-            here: Some(data.len() as u64),
-            there: now.map(|data| data.len() as u64),
-        })
+    let of_file = session.look_at(&paths, |index, answer| {
+        let record = &records[index];
+        let there = match answer {
+            Answer::Data(data, _) if record.has_data(data.as_deref()) => return Ok(None),
+            Answer::Data(data, _) => Some(data.map_or(0, |bytes| bytes.len() as u64)),
+            Answer::Denied => return Err(ReadError::NoAuth),
+            Answer::Gone | Answer::Children(_) => None,
+        };
+        Ok(Some(Difference { below: record.path.to_string(), here: Some(record.bytes().len() as u64), there }))
     });
     let mut rows: Vec<Difference> = of_file.await?.into_iter().flatten().collect();
     let (in_file, mut walk, until) = (paths.into_iter().collect::<HashSet<_>>(), Walk::from(root), Instant::now() + PIECE);
@@ -66,7 +68,7 @@ async fn differences(session: &Session, root: &ZnodePath, records: &[Record]) ->
             && !in_file.contains(step.path())
             && let Step::Found(found) = step
         {
-            rows.push(Difference { below: found.path.into(), here: None, there: Some(found.data.len() as u64) });
+            rows.push(Difference { below: found.path.to_string(), here: None, there: Some(found.bytes().len() as u64) });
         }
     }
     Ok((rows, false))

@@ -24,7 +24,7 @@ use crate::{
     service::{Services, operation::checked},
     zk::{
         session::Session,
-        znodes::{ReadError, Write},
+        znodes::{Answer, ReadError, Write},
     },
 };
 
@@ -115,7 +115,7 @@ impl Services {
                 There::Missing if record.acl.iter().any(Acl::is_masked) => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
                 There::Missing => {
                     imported.created += 1;
-                    let Record { path, data, acl } = record;
+                    let Record { path, data, acl, .. } = record;
                     writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None });
                 }
                 There::Other { version } if replace => {
@@ -152,12 +152,12 @@ enum There {
 
 async fn there(session: &Session, records: &[Record]) -> Result<Vec<There>, ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-    session
-        .look_at(&paths, |index, found| match found {
-            Some((data, _)) if data == records[index].data => There::Same,
-            Some((_, stat)) if stat.is_ephemeral() || !is_of_clients(&paths[index]) => There::Kept,
-            Some((_, stat)) => There::Other { version: stat.version },
-            None => There::Missing,
-        })
-        .await
+    let judge = |index: usize, answer| match answer {
+        Answer::Data(data, _) if records[index].has_data(data.as_deref()) => Ok(There::Same),
+        Answer::Data(_, stat) if stat.is_ephemeral() || !is_of_clients(&paths[index]) => Ok(There::Kept),
+        Answer::Data(_, stat) => Ok(There::Other { version: stat.version }),
+        Answer::Denied => Err(ReadError::NoAuth),
+        Answer::Gone | Answer::Children(_) => Ok(There::Missing),
+    };
+    session.look_at(&paths, judge).await
 }

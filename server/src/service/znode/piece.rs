@@ -23,20 +23,41 @@ const MOST_BYTES: usize = 1 << 20;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
     pub path: ZnodePath,
-    pub data: Vec<u8>,
+    /// `None` for null.
+    pub data: Option<Vec<u8>>,
+    /// Whether empty data may have been null: older exports, and those of other tools, don't say.
+    pub may_be_null: bool,
     pub acl: Vec<Acl>,
 }
 
 impl Record {
+    /// Builds a record from the fields of a line. `null` counts only if there are no bytes.
+    pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
+        let may_be_null = bytes.is_empty() && null.is_none();
+        let is_null = bytes.is_empty() && null == Some(true);
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, acl }
+    }
+
+    /// Returns the data, null as empty.
+    pub fn bytes(&self) -> &[u8] {
+        self.data.as_deref().unwrap_or_default()
+    }
+
+    /// Whether a znode with this data is as the record says.
+    pub fn has_data(&self, data: Option<&[u8]>) -> bool {
+        self.data.as_deref() == data || (self.may_be_null && data.is_none())
+    }
+
     /// As a line of a file, which says data as text where it is text.
     pub fn line(&self) -> String {
         // As text a control character takes six bytes, and a megabyte of them would be more than an import accepts.
-        let text = readable(&self.data);
-        let base64 = text.is_none().then(|| STANDARD.encode(&self.data));
+        let text = readable(self.bytes());
+        let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
         let line = Line {
             path: self.path.as_str().into(),
             text: text.map(Cow::from),
             base64,
+            null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
             acl: self.acl.iter().map(ToString::to_string).collect(),
         };
         serde_json::to_string(&line).unwrap_or_default() + "\n"
@@ -44,9 +65,10 @@ impl Record {
 
     /// From a line that was written here; nothing where it is damaged.
     pub fn of_line(line: &[u8]) -> Option<Self> {
-        let Line { path, text, base64, acl } = serde_json::from_slice(line).ok()?;
+        let Line { path, text, base64, null, acl } = serde_json::from_slice(line).ok()?;
         let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
-        Some(Self { path: ZnodePath::parse(&path).ok()?, data, acl: acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()? })
+        let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
+        Some(Self::new(ZnodePath::parse(&path).ok()?, data, null, acl))
     }
 }
 
@@ -57,6 +79,8 @@ struct Line<'a> {
     text: Option<Cow<'a, str>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     base64: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    null: Option<bool>,
     acl: Vec<String>,
 }
 
@@ -80,7 +104,7 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> 
             Step::Found(one) if one.stat.is_ephemeral() || is_kept_from(ZnodeDeed::Write, &one.path) => {}
             Step::Found(one) => {
                 let path = one.path.clone();
-                bytes += one.data.len();
+                bytes += one.bytes().len();
                 found.push(one);
                 if found.len() >= MOST || bytes >= MOST_BYTES {
                     piece.next = Some(path);
@@ -101,5 +125,5 @@ async fn record(session: &Session, found: Found, is_told: bool) -> Result<Option
         acl => acl?,
     };
     let acl = if is_told { acl } else { acl.into_iter().map(Acl::masked).collect() };
-    Ok(Some(Record { path: found.path, data: found.data, acl }))
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl }))
 }

@@ -101,11 +101,11 @@ pub(in crate::service) fn wanted(text: &str) -> Option<Regex> {
 }
 
 fn hit(found: &Found, wanted: &Regex) -> Option<Hit> {
-    let excerpt = if wanted.is_match(found.path.name().as_bytes()) { None } else { Some(excerpt(&found.data, wanted)?) };
+    let excerpt = if wanted.is_match(found.path.name().as_bytes()) { None } else { Some(excerpt(found.bytes(), wanted)?) };
     Some(Hit {
         path: found.path.clone(),
         excerpt,
-        bytes: found.data.len() as u64,
+        bytes: found.bytes().len() as u64,
         version: found.stat.version,
         ephemeral: found.stat.is_ephemeral(),
         changed_at: found.stat.mtime,

@@ -46,12 +46,30 @@ fn plain(bytes: &[u8], asked: &str) -> DataView {
             (hex(part), part.len())
         }
     };
-    DataView { bytes: bytes.len() as u64, packing: None, format: None, form, forms, text: shown, shown_bytes: shown_bytes as u64 }
+    DataView {
+        bytes: bytes.len() as u64,
+        is_null: false,
+        packing: None,
+        format: None,
+        form,
+        forms,
+        text: shown,
+        shown_bytes: shown_bytes as u64,
+    }
 }
 
 /// Data that is too long to be read.
 pub fn untold(bytes: u64) -> DataView {
-    DataView { bytes, packing: None, format: None, form: DataForm::Hex, forms: vec![DataForm::Hex], text: String::new(), shown_bytes: 0 }
+    DataView {
+        bytes,
+        is_null: false,
+        packing: None,
+        format: None,
+        form: DataForm::Hex,
+        forms: vec![DataForm::Hex],
+        text: String::new(),
+        shown_bytes: 0,
+    }
 }
 
 /// The bytes as text, where they are UTF-8 without characters that a page cannot show.

@@ -18,7 +18,8 @@ pub fn stat(stat: &ClientStat) -> Stat {
         cversion: stat.cversion,
         aversion: stat.aversion,
         ephemeral_owner: owner,
-        data_length: stat.data_length,
+        // See `null_data`.
+        data_length: stat.data_length.max(0),
         num_children: stat.num_children,
     }
 }

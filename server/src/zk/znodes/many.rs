@@ -11,7 +11,7 @@ use tokio::time::timeout;
 use zookeeper_client::{Error, MultiReadResult};
 
 use super::{ReadError, convert, meaning};
-use crate::zk::session::Session;
+use crate::zk::{null_data, session::Session};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(15);
@@ -30,7 +30,8 @@ pub enum Read {
 /// What came of it.
 #[derive(Debug)]
 pub enum Answer {
-    Data(Vec<u8>, Stat),
+    /// `None` for null data.
+    Data(Option<Vec<u8>>, Stat),
     Children(Vec<String>),
     Denied,
     Gone,
@@ -44,21 +45,17 @@ impl Read {
 }
 
 impl Session {
-    /// What `look` makes of each znode's data and stat, or of nothing where there is no such znode. The data is not kept.
+    /// Reads each znode, and returns what `look` makes of its index and the answer. The data is not kept.
     pub async fn look_at<T>(
         &self,
         paths: &[ZnodePath],
-        mut look: impl FnMut(usize, Option<(&[u8], &Stat)>) -> T,
+        mut look: impl FnMut(usize, Answer) -> Result<T, ReadError>,
     ) -> Result<Vec<T>, ReadError> {
         let mut seen = Vec::with_capacity(paths.len());
         for paths in paths.chunks(UNSIZED) {
             let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
             for answer in self.read_many(&reads, UNSIZED).await? {
-                seen.push(match answer {
-                    Answer::Data(data, stat) => look(seen.len(), Some((&data, &stat))),
-                    Answer::Denied => return Err(ReadError::NoAuth),
-                    Answer::Gone | Answer::Children(_) => look(seen.len(), None),
-                });
+                seen.push(look(seen.len(), answer)?);
             }
         }
         Ok(seen)
@@ -106,7 +103,7 @@ impl Session {
 
 fn answer(result: MultiReadResult) -> Result<Answer, ReadError> {
     match result {
-        MultiReadResult::Data { data, stat } => Ok(Answer::Data(data, convert::stat(&stat))),
+        MultiReadResult::Data { data, stat } => Ok(Answer::Data(null_data::from_wire(data, &stat), convert::stat(&stat))),
         MultiReadResult::Children { children } => Ok(Answer::Children(children)),
         MultiReadResult::Error { err: Error::NoAuth } => Ok(Answer::Denied),
         MultiReadResult::Error { err: Error::NoNode } => Ok(Answer::Gone),

@@ -89,7 +89,7 @@ impl Session {
         };
         let used = used.map(|used| read(&used)).unwrap_or_default();
         let [znodes, bytes] = [QuotaLimit::Znodes, QuotaLimit::Bytes].map(|limit| used.get(&limit).copied());
-        Ok(Some(Quota { path: path.clone(), limits: read(&limits), version: stat.version, znodes, bytes }))
+        Ok(Some(Quota { path: path.clone(), limits: read(&limits.unwrap_or_default()), version: stat.version, znodes, bytes }))
     }
 }
 

@@ -34,8 +34,15 @@ pub struct Found {
     pub path: ZnodePath,
     /// Its stat.
     pub stat: Stat,
-    /// What it holds.
-    pub data: Vec<u8>,
+    /// Its data; `None` if that is null.
+    pub data: Option<Vec<u8>>,
+}
+
+impl Found {
+    /// Returns the data, null as empty.
+    pub fn bytes(&self) -> &[u8] {
+        self.data.as_deref().unwrap_or_default()
+    }
 }
 
 /// The next step of a walk.
@@ -155,7 +162,9 @@ impl Rounds {
 
     /// Fits the size of requests to that of the znodes.
     fn fit(&mut self, answers: &[Answer]) {
-        let sizes = answers.iter().filter_map(|answer| if let Answer::Data(data, _) = answer { Some(data.len()) } else { None });
+        let sizes = answers
+            .iter()
+            .filter_map(|answer| if let Answer::Data(data, _) = answer { Some(data.as_ref().map_or(0, Vec::len)) } else { None });
         let (znodes, bytes) = sizes.fold((0, 1), |(znodes, bytes), size| (znodes + 1, bytes + size));
         // A few small znodes say little about the many below them.
         let trusted = self.each.max(znodes).min(MOST);

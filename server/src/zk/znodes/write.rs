@@ -13,7 +13,7 @@ use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError};
 
 use super::{base64_text, convert};
-use crate::zk::session::Session;
+use crate::zk::{null_data::to_wire, session::Session};
 
 /// The time for one transaction.
 const LIMIT: Duration = Duration::from_secs(15);
@@ -31,7 +31,7 @@ pub enum Write {
     Create {
         path: ZnodePath,
         #[serde(with = "base64_text")]
-        data: Vec<u8>,
+        data: Option<Vec<u8>>,
         acl: Vec<Acl>,
         mode: ZnodeMode,
         ttl_s: Option<u32>,
@@ -40,7 +40,7 @@ pub enum Write {
     Set {
         path: ZnodePath,
         #[serde(with = "base64_text")]
-        data: Vec<u8>,
+        data: Option<Vec<u8>>,
         version: i32,
     },
     /// Another ACL; the version is that of the ACL.
@@ -59,7 +59,7 @@ impl Write {
 
     /// The bytes that it carries.
     pub fn bytes(&self) -> usize {
-        let data = if let Write::Create { data, .. } | Write::Set { data, .. } = self { data.len() } else { 0 };
+        let data = if let Write::Create { data, .. } | Write::Set { data, .. } = self { data.as_ref().map_or(0, Vec::len) } else { 0 };
         data + self.path().as_str().len() + AROUND
     }
 }
@@ -99,11 +99,11 @@ async fn alone(client: &Client, write: &Write) -> Result<Option<ZnodePath>, Erro
     match write {
         Write::Create { path, data, acl, mode, ttl_s } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-            let (_, sequence) = client.create(path.as_str(), data, &options(&acl, *mode, *ttl_s)).await?;
+            let (_, sequence) = client.create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s)).await?;
             let numbered = *mode == ZnodeMode::Sequential;
             Ok(Some(if numbered { ZnodePath::parse(&format!("{path}{sequence}")).unwrap_or_else(|_| path.clone()) } else { path.clone() }))
         }
-        Write::Set { path, data, version } => client.set_data(path.as_str(), data, Some(*version)).await.map(|_| None),
+        Write::Set { path, data, version } => client.set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)).await.map(|_| None),
         Write::Acl { path, acl, version } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
             client.set_acl(path.as_str(), &acl, Some(*version)).await.map(|_| None)
@@ -118,9 +118,9 @@ async fn transaction(client: &Client, writes: &[Write]) -> Result<Option<ZnodePa
         let added = match write {
             Write::Create { path, data, acl, mode, ttl_s } => {
                 let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-                writer.add_create(path.as_str(), data, &options(&acl, *mode, *ttl_s))
+                writer.add_create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s))
             }
-            Write::Set { path, data, version } => writer.add_set_data(path.as_str(), data, Some(*version)),
+            Write::Set { path, data, version } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
             Write::Delete { path, version } => writer.add_delete(path.as_str(), Some(*version)),
             // They stand alone: see `parts`.
             Write::Acl { .. } => Err(Error::Unimplemented),

@@ -20,11 +20,13 @@ pub enum Written {
     Json,
     /// As pairs of hexadecimal digits.
     Hex,
+    /// Null if nothing is typed, and text otherwise.
+    Null,
 }
 
 impl Written {
     /// All of them.
-    pub const ALL: [Written; 3] = [Written::Text, Written::Json, Written::Hex];
+    pub const ALL: [Written; 4] = [Written::Text, Written::Json, Written::Hex, Written::Null];
 
     /// The word in forms.
     pub const fn key(self) -> &'static str {
@@ -32,13 +34,14 @@ impl Written {
             Written::Text => "text",
             Written::Json => "json",
             Written::Hex => "hex",
+            Written::Null => "null",
         }
     }
 
     /// The bytes that a text means.
     pub fn read(self, text: &str) -> Result<Vec<u8>, ZnodeFault> {
         match self {
-            Written::Text => Ok(text.as_bytes().to_vec()),
+            Written::Text | Written::Null => Ok(text.as_bytes().to_vec()),
             Written::Json => match serde_json::from_str::<serde::de::IgnoredAny>(text) {
                 Ok(_) => Ok(text.as_bytes().to_vec()),
                 Err(error) => Err(ZnodeFault::Json { line: error.line() as u32, column: error.column() as u32 }),
@@ -136,14 +139,15 @@ impl ZnodeForm {
         Written::ALL.into_iter().find(|written| written.key() == self.written).unwrap_or_default()
     }
 
-    fn data(&self, file: Option<Vec<u8>>) -> Result<Vec<u8>, Wrong> {
+    fn data(&self, file: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, Wrong> {
         let wrong = |fault| (Field::Data, FieldFault::Znode(fault));
         let bytes = match file {
             Some(bytes) => bytes,
+            None if self.written() == Written::Null && self.data.is_empty() => return Ok(None),
             None => self.written().read(&self.lines_of(&self.data)).map_err(wrong)?,
         };
         let most = MOST_BYTES as u64;
-        if bytes.len() > MOST_BYTES { Err(wrong(ZnodeFault::TooLong { bytes: bytes.len() as u64, most })) } else { Ok(bytes) }
+        if bytes.len() > MOST_BYTES { Err(wrong(ZnodeFault::TooLong { bytes: bytes.len() as u64, most })) } else { Ok(Some(bytes)) }
     }
 
     fn acl(&self) -> Result<Vec<Acl>, Wrong> {

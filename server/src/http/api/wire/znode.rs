@@ -12,7 +12,7 @@ use super::znode_quota::ZnodeQuota;
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/brokers/ids/1", "stat": {"czxid": "0x100000002", "mzxid": "0x100000042", "pzxid": "0x100000002", "ctime": "2026-11-25T14:02:17Z", "mtime": "2026-11-25T14:02:17Z",
     "version": 3, "cversion": 0, "aversion": 0, "ephemeralOwner": null, "dataLength": 18, "numChildren": 0},
-    "data": {"bytes": 18, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18},
+    "data": {"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18},
     "acl": [{"scheme": "world", "id": "anyone", "read": true, "write": true, "create": true, "delete": true, "admin": true}], "aclSkipped": false,
     "quota": null, "member": "zk-orders-1", "readAt": "2026-11-25T14:02:17Z"}))]
 pub struct Znode {
@@ -58,10 +58,12 @@ pub struct Stat {
 /// Data in the form that was asked for, or the first that fits.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"bytes": 18, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18}))]
+#[schema(example = json!({"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18}))]
 pub struct Data {
     /// Bytes in the znode.
     pub bytes: u64,
+    /// Whether the data is null instead of empty.
+    pub null: bool,
     /// How it is packed, like `gzip`: then `text` is what is inside. Null where it is not.
     pub packing: Option<&'static str>,
     /// `json`, `text`, `hex`, `raw` or `decoded`.
@@ -98,6 +100,7 @@ impl From<ZnodePage> for Znode {
         let s = page.stat;
         let data = page.data.map(|data| Data {
             bytes: data.bytes,
+            null: data.is_null,
             packing: data.packing.map(|(packing, _)| packing.name()),
             form: data.form.key().to_owned(),
             text: data.text,

@@ -1,7 +1,7 @@
 use app::model::{
     create::{Field, FieldFault},
     znode::ZnodePath,
-    znode_change::{ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
+    znode_change::{Written, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
 };
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde::Deserialize;
@@ -32,6 +32,8 @@ pub struct CreateZnode {
     /// Data as base64, in place of `text`.
     #[schema(nullable = false)]
     base64: Option<String>,
+    /// Whether data without bytes is null instead of empty.
+    null: bool,
     /// Entries like `sasl:kafka:cdrwa`; those of the parent where there are none.
     #[schema(nullable = false)]
     acl: Vec<String>,
@@ -56,6 +58,8 @@ pub struct WriteZnode {
     /// Data as base64, in place of `text`.
     #[schema(nullable = false)]
     base64: Option<String>,
+    /// Whether data without bytes is null instead of empty.
+    null: bool,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
@@ -148,7 +152,7 @@ impl CreateZnode {
             acl: self.acl.join("\n"),
             ..ZnodeForm::default()
         };
-        read(&form, ZnodeDeed::Create, Some(bytes(self.text.as_deref(), self.base64.as_deref())?))
+        with_data(form, ZnodeDeed::Create, bytes(self.text.as_deref(), self.base64.as_deref())?, self.null)
     }
 }
 
@@ -156,7 +160,7 @@ impl WriteZnode {
     /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let form = ZnodeForm { path: self.path.clone(), version: self.version.to_string(), ..ZnodeForm::default() };
-        read(&form, ZnodeDeed::Write, Some(bytes(self.text.as_deref(), self.base64.as_deref())?))
+        with_data(form, ZnodeDeed::Write, bytes(self.text.as_deref(), self.base64.as_deref())?, self.null)
     }
 }
 
@@ -182,6 +186,13 @@ impl DeleteZnode {
         let version = self.version.map(|version| version.to_string()).unwrap_or_default();
         read(&ZnodeForm { path: self.path.clone(), version, ..with_below(self.below) }, ZnodeDeed::Delete, None)
     }
+}
+
+fn with_data(form: ZnodeForm, deed: ZnodeDeed, bytes: Vec<u8>, is_null: bool) -> Result<ZnodeChange> {
+    if is_null && bytes.is_empty() {
+        return read(&ZnodeForm { written: Written::Null.key().into(), ..form }, deed, None);
+    }
+    read(&form, deed, Some(bytes))
 }
 
 fn with_below(count: Option<u64>) -> ZnodeForm {

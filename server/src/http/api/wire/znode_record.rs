@@ -27,6 +27,10 @@ pub struct ZnodeRecord {
     #[serde(default)]
     #[schema(nullable = false)]
     base64: Option<String>,
+    /// Whether data without bytes is null. If this is absent, it is created empty, and an existing null counts as the same.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    null: Option<bool>,
     /// Entries like `sasl:kafka:cdrwa`; everybody may do everything where there are none.
     #[serde(default)]
     #[schema(nullable = false)]
@@ -73,7 +77,7 @@ impl ZnodeRecord {
         let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
         let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
-        Ok(Record { path, data, acl: entries.into_iter().map(entry).collect::<Result<_>>()? })
+        Ok(Record::new(path, data, self.null, entries.into_iter().map(entry).collect::<Result<_>>()?))
     }
 }
 
@@ -91,7 +95,7 @@ mod tests {
     #[test]
     fn a_znode_goes_out_and_comes_in_unchanged() {
         for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
-            let record = Record { path: ZnodePath::parse_input("/a b/ü").unwrap(), data, acl: vec!["ip:10.0.0.0/8:r".parse().unwrap()] };
+            let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
             let line = record.line();
             assert_eq!(line.lines().count(), 1);
             assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().read().unwrap(), record);

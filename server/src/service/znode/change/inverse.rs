@@ -53,8 +53,8 @@ async fn one(session: &Session, write: &Write) -> Result<Undone, Trouble> {
         // The way to a quota stays: others may be kept there by now.
         Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => Undone::ByItself,
         Write::Create { .. } => Undone::By(Write::Delete { path, version: 0 }),
-        Write::Set { version, .. } => match session.data(&path).await {
-            Ok(data) => Undone::By(Write::Set { path, data, version: version + 1 }),
+        Write::Set { version, .. } => match session.data_and_stat(&path).await {
+            Ok((data, _)) => Undone::By(Write::Set { path, data, version: version + 1 }),
             Err(ReadError::NoAuth) => Undone::Unknown,
             Err(error) => return Err(error.into()),
         },

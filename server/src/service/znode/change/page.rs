@@ -76,7 +76,7 @@ impl Services {
 fn below(found: &[crate::zk::znodes::Found]) -> Below {
     Below {
         count: found.len() as u64,
-        bytes: found.iter().map(|found| found.data.len() as u64).sum(),
+        bytes: found.iter().map(|found| found.bytes().len() as u64).sum(),
         ephemeral: found.iter().filter(|found| found.stat.is_ephemeral()).count() as u64,
         first: found.iter().take(NAMED).map(|found| found.path.clone()).collect(),
     }
@@ -91,6 +91,10 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
         ZnodeDeed::Write => {
             let (data, stat) = session.data_and_stat(path).await?;
             form.version = stat.version.to_string();
+            let Some(data) = data else {
+                form.written = Written::Null.key().into();
+                return Ok(());
+            };
             let text = view::readable(&data).filter(|text| text.len() <= TYPED);
             let written = match text {
                 Some(text) if view::is_json(text) => Written::Json,
@@ -131,7 +135,7 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
 async fn conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm) -> Result<Option<Conflict>, Trouble> {
     let (now, stat) = session.data_and_stat(path).await?;
     form.version = stat.version.to_string();
-    let Some(now) = view::readable(&now) else { return Ok(None) };
+    let Some(now) = view::readable(now.as_deref().unwrap_or_default()) else { return Ok(None) };
     let was = Some(form.lines_of(&form.was)).filter(|was| !was.is_empty());
     let found = diff::conflict(stat.version, was.as_deref(), now, &form.lines_of(&form.data));
     form.was = now.to_owned();

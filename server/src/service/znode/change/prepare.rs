@@ -52,14 +52,14 @@ pub async fn writes(session: &Session, change: &ZnodeChange) -> Result<Prepared,
                     acl => whole(&parent, acl?)?,
                 },
             };
-            let about = json!({ "znode": path, "bytes": data.len(), "mode": mode.key() });
+            let about = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
             let create = Write::Create { path: path.clone(), data: data.clone(), acl, mode: *mode, ttl_s: *ttl_s };
             (vec![create], path.clone(), false, about)
         }
         ZnodeChange::Write { data, version, .. } => {
             let stat = session.stat(path).await?;
             as_read(path, *version, stat.version)?;
-            let about = json!({ "znode": path, "version": version, "bytes": data.len() });
+            let about = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
             let set = Write::Set { path: path.clone(), data: data.clone(), version: *version };
             (vec![set], path.clone(), stat.is_ephemeral(), about)
         }

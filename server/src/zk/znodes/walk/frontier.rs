@@ -74,7 +74,7 @@ impl Frontier {
             && let Some(slot) = self.slots.get_mut(index)
         {
             match slot {
-                Slot::Known(step) => ahead += size_of::<Slot>() + if let Step::Found(found) = step { found.data.len() } else { 0 },
+                Slot::Known(step) => ahead += size_of::<Slot>() + if let Step::Found(found) = step { found.bytes().len() } else { 0 },
                 Slot::Asked { .. } => {}
                 Slot::Unlisted(path, children) => {
                     left = left.saturating_sub(1 + *children / NAMES_A_READ);

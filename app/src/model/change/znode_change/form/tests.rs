@@ -35,7 +35,7 @@ fn a_name_may_lead_further_down() {
 fn lines_end_as_they_ended_before_whatever_a_browser_sends() {
     let written =
         |lines: &str| match form(|form| (form.data, form.lines) = ("a\r\nb\r\n".into(), lines.into())).change(ZnodeDeed::Write, None) {
-            Ok(ZnodeChange::Write { data, .. }) => data,
+            Ok(ZnodeChange::Write { data, .. }) => data.unwrap(),
             other => panic!("{other:?}"),
         };
     assert_eq!((written(""), written("crlf")), (b"a\nb\n".to_vec(), b"a\r\nb\r\n".to_vec()));

@@ -30,7 +30,7 @@ pub async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, v
     }
     let data = quota::written(limits);
     if seen >= 0 {
-        return Ok(vec![Write::Set { path: at, data, version: seen }]);
+        return Ok(vec![Write::Set { path: at, data: Some(data), version: seen }]);
     }
     if let Some(other) = on_the_way(session, path).await? {
         return Err(Trouble::blocked(&other, ZnodeObstacle::HasQuota));
@@ -60,5 +60,5 @@ async fn on_the_way(session: &Session, path: &ZnodePath) -> Result<Option<ZnodeP
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {
     let anyone = Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true };
-    Write::Create { path, data, acl: vec![anyone], mode: ZnodeMode::Persistent, ttl_s: None }
+    Write::Create { path, data: Some(data), acl: vec![anyone], mode: ZnodeMode::Persistent, ttl_s: None }
 }

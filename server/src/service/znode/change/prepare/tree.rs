@@ -35,7 +35,7 @@ pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath) -> Resu
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
     }
     let found = tree(session, from, MOST_COPIED).await?;
-    if found.iter().map(|found| found.data.len()).sum::<usize>() > MOST_BYTES {
+    if found.iter().map(|found| found.bytes().len()).sum::<usize>() > MOST_BYTES {
         return Err(Trouble::blocked(from, ZnodeObstacle::TooMany { most: MOST_COPIED as u64 }));
     }
     Ok(found)

@@ -20,7 +20,7 @@ fn walked(shape: &[usize], at_once: usize) -> (Vec<ZnodePath>, usize, usize) {
             num_children: children as i32,
         };
         match read {
-            Read::Data(_) => Answer::Data(Vec::new(), convert::stat(&stat)),
+            Read::Data(_) => Answer::Data(None, convert::stat(&stat)),
             Read::Children(_) => Answer::Children((0..children).rev().map(|name| name.to_string()).collect()),
         }
     };

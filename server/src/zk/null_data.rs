@@ -1,0 +1,265 @@
+//! Keeps null data apart from empty data. zookeeper-client 0.11 reads both as empty, and can't write null.
+//!
+//! Each session goes through a [`Relay`] on loopback, which makes two changes. In a request, a random placeholder becomes null. In a reply with
+//! null data, the stat gets the length -1. Everything else passes as it is.
+
+use std::{
+    collections::HashMap,
+    io,
+    net::{Ipv4Addr, SocketAddr},
+    sync::{LazyLock, Mutex, PoisonError},
+};
+
+use regex::bytes::{NoExpand, Regex};
+use tokio::{
+    io::{AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
+    net::{TcpListener, TcpStream},
+};
+use tokio_util::task::AbortOnDropHandle;
+use zookeeper_client::Stat;
+
+/// Operation codes of `ZooDefs.OpCode`.
+const GET_DATA: i32 = 4;
+const GET_CHILDREN: i32 = 8;
+const MULTI_READ: i32 = 22;
+const ERROR: i32 = -1;
+/// The length that jute writes for null.
+const NULL: i32 = -1;
+/// A reply starts with xid, zxid and error code; each result in a multi with operation, end flag and error code.
+const REPLY_HEADER_BYTES: usize = 16;
+const MULTI_HEADER_BYTES: usize = 9;
+const STAT_BYTES: usize = 68;
+const DATA_LENGTH_IN_STAT: usize = 52;
+/// Far above any request of Menagerie's.
+const MAX_REQUEST_BYTES: usize = 32 << 20;
+const BUFFER_BYTES: usize = 64 << 10;
+
+static PLACEHOLDER: LazyLock<String> = LazyLock::new(|| hex::encode(rand::random::<[u8; 16]>()));
+/// Finds the placeholder with its length of 32 before it.
+static ENCODED_PLACEHOLDER: LazyLock<Result<Regex, regex::Error>> =
+    LazyLock::new(|| Regex::new(&format!(r"\x00\x00\x00\x20{}", *PLACEHOLDER)));
+
+/// Returns the bytes to give the library for this data.
+pub fn to_wire(data: Option<&[u8]>) -> &[u8] {
+    data.unwrap_or(PLACEHOLDER.as_bytes())
+}
+
+/// Returns the data that the library read; `None` for null.
+pub fn from_wire(data: Vec<u8>, stat: &Stat) -> Option<Vec<u8>> {
+    (stat.data_length != NULL).then_some(data)
+}
+
+/// A listener on loopback that leads to one server. Open connections outlive it, so that a client can still close its session.
+pub struct Relay {
+    pub address: SocketAddr,
+    _accepting: AbortOnDropHandle<()>,
+}
+
+impl Relay {
+    pub async fn open(server: SocketAddr) -> io::Result<Self> {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+        let address = listener.local_addr()?;
+        let accepting = tokio::spawn(async move {
+            while let Ok((client, _)) = listener.accept().await {
+                // The client learns of a failure as it would without the relay: its connection closes.
+                tokio::spawn(relay(client, server));
+            }
+        });
+        Ok(Self { address, _accepting: AbortOnDropHandle::new(accepting) })
+    }
+}
+
+/// The operation of each unanswered request that reads data, by xid.
+type PendingReads = Mutex<HashMap<i32, i32>>;
+
+async fn relay(mut client: TcpStream, server: SocketAddr) -> io::Result<()> {
+    let mut server = TcpStream::connect(server).await?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
+    let (from_client, to_client) = client.split();
+    let (from_server, to_server) = server.split();
+    let pending = PendingReads::default();
+    tokio::select! {
+        ended = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending) => ended,
+        ended = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => ended,
+    }
+}
+
+async fn forward_requests(
+    mut from: BufReader<impl AsyncRead + Unpin>,
+    to: impl AsyncWrite + Unpin,
+    pending: &PendingReads,
+) -> io::Result<()> {
+    let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
+    let placeholder = ENCODED_PLACEHOLDER.as_ref().map_err(io::Error::other)?;
+    // The first request opens the session, and has no header.
+    let mut has_header = false;
+    loop {
+        let length = from.read_u32().await? as usize;
+        if length > MAX_REQUEST_BYTES {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        let mut request = vec![0; length];
+        from.read_exact(&mut request).await?;
+        if let (true, Some(xid), Some(operation @ (GET_DATA | MULTI_READ))) = (has_header, int_at(&request, 0), int_at(&request, 4)) {
+            pending.lock().unwrap_or_else(PoisonError::into_inner).insert(xid, operation);
+        }
+        has_header = true;
+        let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
+        to.write_u32(request.len() as u32).await?;
+        to.write_all(&request).await?;
+        if !has_whole_frame(from.buffer()) {
+            to.flush().await?;
+        }
+    }
+}
+
+async fn forward_replies(
+    mut from: BufReader<impl AsyncRead + Unpin>,
+    to: impl AsyncWrite + Unpin,
+    pending: &PendingReads,
+) -> io::Result<()> {
+    let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
+    loop {
+        let length = from.read_u32().await?;
+        let xid = from.read_i32().await?;
+        to.write_u32(length).await?;
+        to.write_i32(xid).await?;
+        let mut reply = Frame { from: (&mut from).take(u64::from(length.saturating_sub(4))), to: &mut to };
+        let operation = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
+        if let Some(operation) = operation {
+            reply.mark_nulls(operation).await?;
+        }
+        reply.pass(u64::MAX).await?;
+        if !has_whole_frame(from.buffer()) {
+            to.flush().await?;
+        }
+    }
+}
+
+/// The rest of a reply. It streams through, so the relay holds none of it.
+struct Frame<R, W> {
+    from: R,
+    to: W,
+}
+
+impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
+    async fn mark_nulls(&mut self, operation: i32) -> io::Result<()> {
+        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
+        if int_at(&header, 8) != Some(0) {
+            return Ok(());
+        }
+        if operation == GET_DATA {
+            return self.pass_data_and_stat().await;
+        }
+        loop {
+            let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
+            match int_at(&header, 0) {
+                _ if header[4] != 0 => return Ok(()),
+                Some(GET_DATA) => self.pass_data_and_stat().await?,
+                Some(GET_CHILDREN) => {
+                    for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
+                        self.pass_buffer().await?;
+                    }
+                }
+                Some(ERROR) => drop(self.pass_array::<4>().await?),
+                _ => return Err(io::ErrorKind::InvalidData.into()),
+            }
+        }
+    }
+
+    async fn pass_data_and_stat(&mut self) -> io::Result<()> {
+        let length = self.pass_buffer().await?;
+        let mut stat = [0; STAT_BYTES];
+        self.from.read_exact(&mut stat).await?;
+        if length == NULL {
+            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
+        }
+        self.to.write_all(&stat).await
+    }
+
+    /// Passes a length and that many bytes, and returns the length.
+    async fn pass_buffer(&mut self) -> io::Result<i32> {
+        let length = i32::from_be_bytes(self.pass_array().await?);
+        self.pass(u64::try_from(length).unwrap_or(0)).await?;
+        Ok(length)
+    }
+
+    async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
+        let mut bytes = [0; N];
+        self.from.read_exact(&mut bytes).await?;
+        self.to.write_all(&bytes).await?;
+        Ok(bytes)
+    }
+
+    /// Passes that many bytes, or what is left. Unlike `copy_buf`, it doesn't flush.
+    async fn pass(&mut self, bytes: u64) -> io::Result<()> {
+        let mut from = (&mut self.from).take(bytes);
+        loop {
+            let available = from.fill_buf().await?;
+            if available.is_empty() {
+                return Ok(());
+            }
+            let length = available.len();
+            self.to.write_all(available).await?;
+            from.consume(length);
+        }
+    }
+}
+
+fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
+    bytes.get(offset..)?.first_chunk().copied().map(i32::from_be_bytes)
+}
+
+/// Whether the next frame can be read without waiting, so that both can leave in one write.
+fn has_whole_frame(buffered: &[u8]) -> bool {
+    int_at(buffered, 0).is_some_and(|length| buffered.len() - 4 >= length.cast_unsigned() as usize)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ints(values: &[i32]) -> Vec<u8> {
+        values.iter().flat_map(|value| value.to_be_bytes()).collect()
+    }
+
+    fn frame(parts: &[&[u8]]) -> Vec<u8> {
+        let body = parts.concat();
+        [ints(&[body.len() as i32]), body].concat()
+    }
+
+    #[tokio::test]
+    async fn placeholder_in_a_request_becomes_null() {
+        let set_data = |data: &[u8]| frame(&[&ints(&[1, 5, 1]), b"/", data, &ints(&[0])]);
+        let sent = set_data(&[&ints(&[32]), to_wire(None)].concat());
+        let mut received = Vec::new();
+        forward_requests(BufReader::new(sent.as_slice()), &mut received, &PendingReads::default()).await.unwrap_err();
+        assert_eq!(received, set_data(&ints(&[NULL])));
+    }
+
+    #[tokio::test]
+    async fn only_the_stat_of_null_data_changes_however_a_reply_is_cut() {
+        let result = |operation: i32, body: &[u8]| [&ints(&[operation])[..], &[0], &ints(&[0]), body].concat();
+        let data = |data: &[u8], length: i32| result(GET_DATA, &[data, &[7; 52], &ints(&[length]), &[7; 12]].concat());
+        let reply = |length_of_null: i32| {
+            frame(&[
+                &ints(&[9, 0, 0, 0]),
+                &data(&ints(&[0]), 0),
+                &result(GET_CHILDREN, &ints(&[2, 4, NULL, 0])),
+                &result(ERROR, &ints(&[-101])),
+                &data(&ints(&[NULL]), length_of_null),
+                &data(&ints(&[4, NULL]), 4),
+                &ints(&[ERROR]),
+                &[1],
+                &ints(&[-1]),
+            ])
+        };
+        let sent = reply(0);
+        for capacity in 1..=sent.len() {
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, MULTI_READ)])));
+            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            assert_eq!(received, reply(NULL), "{capacity}");
+        }
+    }
+}
