@@ -8,14 +8,27 @@ use axum::{
 
 use crate::error::{Error, Result};
 
+/// A field of a form.
+pub struct Part {
+    pub name: String,
+    /// Tells an empty file from no file.
+    pub has_file_name: bool,
+    pub bytes: Bytes,
+}
+
 /// The fields of a form with their names, in their order.
 pub async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
+    Ok(parts(request).await?.into_iter().map(|part| (part.name, part.bytes)).collect())
+}
+
+pub async fn parts(request: Request) -> Result<Vec<Part>> {
     let broken = |error: MultipartError| refused(error.status().as_u16()).because(error);
     let mut form = Multipart::from_request(request, &()).await.map_err(|error| refused(error.status().as_u16()).because(error))?;
     let mut fields = Vec::new();
     while let Some(field) = form.next_field().await.map_err(broken)? {
         let name = field.name().unwrap_or_default().to_owned();
-        fields.push((name, field.bytes().await.map_err(broken)?));
+        let has_file_name = field.file_name().is_some_and(|name| !name.is_empty());
+        fields.push(Part { name, has_file_name, bytes: field.bytes().await.map_err(broken)? });
     }
     Ok(fields)
 }

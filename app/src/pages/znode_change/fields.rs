@@ -7,7 +7,7 @@ use crate::{
     model::{
         create::Field as FormField,
         page::ZnodeChangePage,
-        znode_change::{MOST_BYTES, QuotaLimit, Written, ZnodeDeed, ZnodeMode},
+        znode_change::{MOST_BYTES, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode},
     },
     ui::{Choice, Field},
     words::words,
@@ -33,19 +33,28 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         |hint: &str| view! { <Field name="acl" label=w.acl value=form.acl.clone() hint=hint.to_owned() rows=4 fault=of(FormField::Acl)/> };
     let data = || {
         let written = Written::ALL.map(|written| Choice { value: written.key().into(), label: (w.written_as)(written).into() });
-        let is_hidden = form.data.is_empty() && page.stat.data_length > 0 && deed == ZnodeDeed::Write;
-        let hint = if is_hidden { (w.file_only)(page.stat.data_length.unsigned_abs().into()) } else { (w.most)(MOST_BYTES as u64) };
+        let file = |hint: String| {
+            view! {
+                <div class="field">
+                    <label for="file">{if form.needs_file() { w.data } else { w.file }}</label>
+                    <input class="in" type="file" id="file" name="file" required=form.needs_file() aria-describedby="file-note"/>
+                    <p class="hint" id="file-note">{hint}</p>
+                </div>
+            }
+        };
+        if form.needs_file() {
+            let file = file((w.file_only)(page.stat.data_length.unsigned_abs().into()));
+            return view! { <input type="hidden" name="written" value=ZnodeForm::FILE_ONLY/>{file} }.into_any();
+        }
+        let file = file(w.file_hint.into());
         view! {
-            <Field name="data" label=w.data value=form.data.clone() hint rows=16 fault=of(FormField::Data)/>
+            <Field name="data" label=w.data value=form.data.clone() hint=(w.most)(MOST_BYTES as u64) rows=16 fault=of(FormField::Data)/>
             <div class="pair">
                 <Field name="written" label=w.written value=form.written().key() choices=written.to_vec()/>
-                <div class="field">
-                    <label for="file">{w.file}</label>
-                    <input class="in" type="file" id="file" name="file" aria-describedby="file-note"/>
-                    <p class="hint" id="file-note">{w.file_hint}</p>
-                </div>
+                {file}
             </div>
         }
+        .into_any()
     };
     let own = match deed {
         ZnodeDeed::Create => {

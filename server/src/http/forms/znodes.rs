@@ -117,11 +117,12 @@ async fn read(request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
         return form.map(|Form(form)| (form, None)).map_err(|error| multipart::refused(error.status().as_u16()).because(error));
     }
     let (mut pairs, mut file) = (serde_json::Map::new(), None);
-    for (name, bytes) in multipart::fields(request).await? {
-        if name == "file" {
-            file = Some(bytes.to_vec()).filter(|bytes| !bytes.is_empty());
-        } else {
-            pairs.insert(name, String::from_utf8_lossy(&bytes).into_owned().into());
+    for multipart::Part { name, has_file_name, bytes } in multipart::parts(request).await? {
+        if name != "file" {
+            let text = str::from_utf8(&bytes).map_err(|error| multipart::refused(400).because(error))?;
+            pairs.insert(name, text.into());
+        } else if has_file_name || !bytes.is_empty() {
+            file = Some(bytes.into());
         }
     }
     let form = serde_json::from_value(pairs.into()).map_err(|error| multipart::refused(400).because(error))?;

@@ -2,6 +2,7 @@
 //! recorded before the first write.
 
 mod diff;
+mod editor;
 mod inverse;
 mod made;
 mod page;

@@ -100,6 +100,14 @@ pub struct ZnodeForm {
 type Wrong = (Field, FieldFault);
 
 impl ZnodeForm {
+    /// The value of `written` if the data is too large to show.
+    pub const FILE_ONLY: &str = "file";
+
+    /// Whether only a file can replace the data.
+    pub fn needs_file(&self) -> bool {
+        self.written == Self::FILE_ONLY
+    }
+
     /// The change that it means, with the bytes of a file where one was sent.
     pub fn change(&self, deed: ZnodeDeed, file: Option<Vec<u8>>) -> Result<ZnodeChange, Wrong> {
         let path = path(Field::Path, &self.path)?;
@@ -143,6 +151,7 @@ impl ZnodeForm {
         let wrong = |fault| (Field::Data, FieldFault::Znode(fault));
         let bytes = match file {
             Some(bytes) => bytes,
+            None if self.needs_file() => return Err((Field::Data, FieldFault::Missing)),
             None if self.written() == Written::Null && self.data.is_empty() => return Ok(None),
             None => self.written().read(&self.lines_of(&self.data)).map_err(wrong)?,
         };

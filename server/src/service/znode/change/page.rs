@@ -11,8 +11,8 @@ use app::{
 };
 
 use super::{
-    super::{Trouble, parse, view},
-    MOST, diff, prepare,
+    super::{Trouble, parse},
+    MOST, diff, editor, prepare,
 };
 use crate::{
     context::OpContext,
@@ -23,8 +23,6 @@ use crate::{
 
 /// Paths named of what is below a znode.
 const NAMED: usize = 20;
-/// Longer data is replaced by a file.
-const TYPED: usize = 64 * 1024;
 
 impl Services {
     /// The page; `refused` is why the form that was sent was not taken.
@@ -91,24 +89,7 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
         ZnodeDeed::Write => {
             let (data, stat) = session.data_and_stat(path).await?;
             form.version = stat.version.to_string();
-            let Some(data) = data else {
-                form.written = Written::Null.key().into();
-                return Ok(());
-            };
-            let text = view::readable(&data).filter(|text| text.len() <= TYPED);
-            let written = match text {
-                Some(text) if view::is_json(text) => Written::Json,
-                Some(_) => Written::Text,
-                None => Written::Hex,
-            };
-            form.written = written.key().into();
-            form.lines = if text.is_some_and(|text| text.contains("\r\n")) { "crlf".into() } else { String::new() };
-            form.data = match text {
-                Some(text) => text.to_owned(),
-                None if data.len() * 3 <= TYPED => data.chunks(16).map(|line| hex::encode(line) + "\n").collect(),
-                None => String::new(),
-            };
-            form.was = form.data.clone();
+            editor::fill(form, data.as_deref());
         }
         ZnodeDeed::Acl => {
             let acl = match session.acl(path).await {
@@ -135,7 +116,8 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
 async fn conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm) -> Result<Option<Conflict>, Trouble> {
     let (now, stat) = session.data_and_stat(path).await?;
     form.version = stat.version.to_string();
-    let Some(now) = view::readable(now.as_deref().unwrap_or_default()) else { return Ok(None) };
+    let is_text = form.written() != Written::Hex && !form.needs_file();
+    let Some(now) = editor::as_text(now.as_deref().unwrap_or_default()).filter(|_| is_text) else { return Ok(None) };
     let was = Some(form.lines_of(&form.was)).filter(|was| !was.is_empty());
     let found = diff::conflict(stat.version, was.as_deref(), now, &form.lines_of(&form.data));
     form.was = now.to_owned();
