@@ -220,6 +220,9 @@ pub struct At {
     /// The znode's name, if a client or an operator relies on it.
     #[arg(long, default_value = "")]
     pub confirm: String,
+    /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.
+    #[arg(long)]
+    pub czxid: Option<String>,
 }
 
 /// What a znode holds.

@@ -21,6 +21,8 @@ pub struct Undo {
     pub writes: Option<String>,
     /// Whether it was undone before.
     pub is_undone: bool,
+    /// When the change, or a part of it, was completed; `None` if it failed or never ended.
+    pub completed_at: Option<Timestamp>,
 }
 
 impl Store {
@@ -51,8 +53,8 @@ impl Store {
         .await
     }
 
-    /// What undoes a change is known only now: ZooKeeper has put a number behind the name.
-    pub async fn keep_undo(&self, number: i64, path: &ZnodePath, undo: &str) -> Result<()> {
+    /// What undoes a change is known only now: it has created znodes.
+    pub async fn keep_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
         let row = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
         ask("keep what undoes a change of a znode", row.execute(&self.pool)).await?;
         Ok(())
@@ -75,15 +77,25 @@ impl Store {
     /// What is needed to undo a change of an ensemble's znodes.
     pub async fn find_undo(&self, name: &EnsembleName, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select path, undo, undone_by is not null as "is_undone!" from znode_change
-               where number = $1 and cluster = $2 and namespace = $3 and ensemble = $4"#,
+            r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
+               from znode_change c
+                 left join audit_event o on o.intent = c.number and o.kind = 'outcome' and (o.result = 'done' or c.is_part)
+               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4"#,
             number,
             name.cluster,
             name.namespace,
             name.name,
         );
         let row = ask("read how to undo a change of a znode", row.fetch_optional(&self.pool)).await?;
-        row.map(|row| Ok(Undo { path: path(&row.path)?, writes: row.undo, is_undone: row.is_undone })).transpose()
+        row.map(|row| {
+            Ok(Undo {
+                path: path(&row.path)?,
+                writes: row.undo,
+                is_undone: row.is_undone,
+                completed_at: row.completed_at.map(Timestamp::from),
+            })
+        })
+        .transpose()
     }
 
     /// The newest changes at and below a path, `most` at most.

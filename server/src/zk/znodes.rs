@@ -23,10 +23,11 @@ pub use cache::{Names, NamesCache};
 pub use many::Answer;
 pub use walk::{Found, Step, Walk};
 pub use watch::Watches;
-pub use write::{Write, WriteError};
+pub use write::{Created, Write, WriteError};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(3);
+const STATS_AT_ONCE: usize = 500;
 
 /// Why a znode could not be read.
 #[derive(Debug, thiserror::Error)]
@@ -64,10 +65,15 @@ impl Session {
 
     /// The stats of several znodes, asked in one go, each with its own refusal. Only a broken session fails them all.
     pub async fn stats(&self, paths: &[ZnodePath]) -> Result<Vec<Told>, ReadError> {
-        // Each request is sent when its future is made, so all are under way before the first answer is awaited.
-        let asked: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
-        let answers = timeout(LIMIT, join_all(asked)).await.map_err(|_| ReadError::Lost(None))?;
-        answers.into_iter().map(told).collect()
+        let mut stats = Vec::with_capacity(paths.len());
+        for paths in paths.chunks(STATS_AT_ONCE) {
+            // Each request is sent when its future is made, so all are under way before the first answer is awaited.
+            let asked: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
+            for answer in timeout(LIMIT, join_all(asked)).await.map_err(|_| ReadError::Lost(None))? {
+                stats.push(told(answer)?);
+            }
+        }
+        Ok(stats)
     }
 
     /// The names of a znode's children, in order.

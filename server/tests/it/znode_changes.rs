@@ -5,6 +5,7 @@ mod clients;
 mod editor;
 mod null_data;
 mod trees;
+mod undo;
 mod writes;
 
 use std::time::Duration;

@@ -13,9 +13,9 @@ pub use acl_text::parse_acl;
 pub use conflict::Conflict;
 pub use deed::ZnodeDeed;
 pub use form::{Written, ZnodeForm};
-pub use made::{Below, ZnodeChanged};
+pub use made::{Below, Seen, ZnodeChanged};
 pub use mode::ZnodeMode;
-pub use obstacle::{Keeper, ZnodeFault, ZnodeObstacle};
+pub use obstacle::{Keeper, NoUndo, ZnodeFault, ZnodeObstacle};
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
 
 use super::access::Verb;

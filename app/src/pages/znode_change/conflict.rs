@@ -39,6 +39,7 @@ pub fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView
             ("written", written.key().into()),
             ("lines", form.lines.clone()),
             ("version", form.version.clone()),
+            ("czxid", form.czxid.clone()),
             ("was", form.was.clone()),
             ("typed", form.typed.clone()),
             ("reason", form.reason.clone()),

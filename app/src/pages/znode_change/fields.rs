@@ -26,6 +26,8 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         ("was", form.was.clone()),
         ("lines", form.lines.clone()),
         ("count", count),
+        ("czxid", form.czxid.clone()),
+        ("newest", below.as_ref().and_then(|below| below.newest).map(|newest| newest.to_string()).unwrap_or_default()),
     ];
     let unseen = unseen.into_iter().filter(|(_, value)| !value.is_empty());
     let unseen = unseen.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();

@@ -70,6 +70,7 @@ pub const PROBLEMS: Problems = Problems {
         Field::Data => "Data",
         Field::Acl => "ACL",
         Field::Mode => "Mode",
+        Field::Czxid => "Creating transaction",
         Field::Ttl => "Time to live",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),

@@ -140,6 +140,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
     let so = |what: String, so: &str| (what, so.to_owned());
     match obstacle {
         ZnodeObstacle::Changed { version } => so(format!("{path} has version {version} now."), "Reload it and apply your change again."),
+        ZnodeObstacle::Recreated => so(format!("{path} was deleted and created again since it was read."), "Open it again and review it."),
         ZnodeObstacle::Exists => so(format!("{path} already exists."), "Choose another name."),
         ZnodeObstacle::NoParent => so(format!("{path} has no parent."), "Create the parent first."),
         ZnodeObstacle::EphemeralParent => so(format!("{path} can't be created."), "Its parent is ephemeral and can't have children."),
@@ -174,6 +175,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             "This change can't be undone.".into(),
             "The earlier data was too large to store, is configured as secret, or is older than 30 days.",
         ),
+        ZnodeObstacle::NotCompleted => so("This change can't be undone.".into(), "It failed, or its outcome is unknown."),
         ZnodeObstacle::Superseded => so(format!("{path} was changed again since."), "Edit it instead."),
         ZnodeObstacle::Partly { done, all } => (
             format!("Stopped: {done} of {} changed.", count(all, "znode", "znodes")),

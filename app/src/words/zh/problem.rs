@@ -70,6 +70,7 @@ pub const PROBLEMS: Problems = Problems {
         Field::Data => "数据",
         Field::Acl => "ACL",
         Field::Mode => "类型",
+        Field::Czxid => "创建事务",
         Field::Ttl => "存活时间",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),

@@ -133,6 +133,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
     let so = |what: String, so: &str| (what, so.to_owned());
     match obstacle {
         ZnodeObstacle::Changed { version } => so(format!("{path} 现在的版本为 {version}。"), "请重新加载后再次修改。"),
+        ZnodeObstacle::Recreated => so(format!("{path} 在读取之后已被删除并重新创建。"), "请重新打开并查看。"),
         ZnodeObstacle::Exists => so(format!("{path} 已存在。"), "请换一个名称。"),
         ZnodeObstacle::NoParent => so(format!("{path} 没有父节点。"), "请先创建父节点。"),
         ZnodeObstacle::EphemeralParent => so(format!("无法创建 {path}。"), "其父节点是临时节点，不能有子节点。"),
@@ -155,6 +156,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             so(format!("集群无法以这种方式创建 {path}。"), "容器节点需要 ZooKeeper 3.5，存活时间需要 extendedTypesEnabled=true。")
         }
         ZnodeObstacle::NotKept => so("此修改无法撤销。".into(), "之前的数据过大、被配置为机密，或已超过 30 天。"),
+        ZnodeObstacle::NotCompleted => so("此修改无法撤销。".into(), "它已失败，或结果未知。"),
         ZnodeObstacle::Superseded => so(format!("{path} 之后又被修改过。"), "请直接编辑。"),
         ZnodeObstacle::Partly { done, all } => so(
             format!("已停止：{} 个 znode 中已修改 {} 个。", thousands(all), thousands(done)),

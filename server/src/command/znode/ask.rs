@@ -32,6 +32,7 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
             let found = all(remote, &below(ensemble, &["znode", "find"])?, &[("path", path), ("text", text)]).await?;
             show(out, &found, table::hits)
         }
+        Znodes::Create { at, .. } if at.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
         Znodes::Create { at, data, mode, ttl } => {
             let mut body = json!({ "path": at.path, "mode": mode, "ttlSeconds": ttl, "null": data.null, "reason": at.reason });
             body["base64"] = bytes(data)?.into();
@@ -108,6 +109,9 @@ async fn or_current(remote: &Remote, at: &At, field: &str, typed: Option<i64>) -
 
 async fn change(remote: &Remote, out: Output, at: &At, deed: &str, mut body: Value) -> Result<(), Failure> {
     (body["path"], body["reason"], body["confirm"]) = (at.path.clone().into(), at.reason.clone().into(), at.confirm.clone().into());
+    if let Some(czxid) = &at.czxid {
+        body["czxid"] = czxid.as_str().into();
+    }
     changed(remote, out, &at.ensemble, deed, &body).await
 }
 

@@ -20,7 +20,8 @@ use super::{
     extract::{Asked, Body, Named},
     mode::Mode,
     wire::{
-        CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeMade, ZnodeChangeRow,
+        CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeMade,
+        ZnodeChangeRow, confirmed,
     },
 };
 use crate::{
@@ -85,7 +86,7 @@ pub(super) async fn create(
     Named(address): Named<Address>,
     Body(body): Body<CreateZnode>,
 ) -> Answer {
-    change(&services, &cx, &address.into(), body.change()?, (&body.reason, "")).await
+    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, "", "")?).await
 }
 
 /// Replaces a znode's data.
@@ -97,7 +98,7 @@ pub(super) async fn write(
     Named(address): Named<Address>,
     Body(body): Body<WriteZnode>,
 ) -> Answer {
-    change(&services, &cx, &address.into(), body.change()?, (&body.reason, &body.confirm)).await
+    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
 /// Replaces a znode's ACL, with `below` that of everything below it, too.
@@ -113,7 +114,7 @@ pub(super) async fn acl(
     if mode.dry_run {
         return plan(&services, &cx, &address.into(), ZnodeDeed::Acl, body.path).await;
     }
-    change(&services, &cx, &address.into(), body.change()?, (&body.reason, &body.confirm)).await
+    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
 /// Limits what may stand at and below a znode, or removes its quota.
@@ -125,7 +126,7 @@ pub(super) async fn quota(
     Named(address): Named<Address>,
     Body(body): Body<SetZnodeQuota>,
 ) -> Answer {
-    change(&services, &cx, &address.into(), body.change()?, (&body.reason, &body.confirm)).await
+    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
 /// Copies a znode with everything below it, but for ephemeral ones.
@@ -167,7 +168,7 @@ pub(super) async fn delete(
     if mode.dry_run {
         return plan(&services, &cx, &address.into(), ZnodeDeed::Delete, body.path).await;
     }
-    change(&services, &cx, &address.into(), body.change()?, (&body.reason, &body.confirm)).await
+    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
 /// Brings back what there was before a change, as long as nobody wrote since and no longer than 30 days.
@@ -186,17 +187,11 @@ async fn carry(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, (d
     if mode.dry_run {
         return plan(services, cx, name, deed, body.path).await;
     }
-    change(services, cx, name, body.change(deed)?, (&body.reason, &body.confirm)).await
+    change(services, cx, name, body.change(deed)?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
-async fn change(
-    services: &Arc<Services>,
-    cx: &OpContext,
-    name: &EnsembleName,
-    change: ZnodeChange,
-    (reason, typed): (&str, &str),
-) -> Answer {
-    Ok(Json(services.change_znode(cx, name, &change, Confirmed { reason, typed }).await?.into()))
+async fn change(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, change: ZnodeChange, confirmed: Confirmed<'_>) -> Answer {
+    Ok(Json(services.change_znode(cx, name, &change, confirmed).await?.into()))
 }
 
 async fn plan(services: &Services, cx: &OpContext, name: &EnsembleName, deed: ZnodeDeed, path: String) -> Answer {

@@ -55,13 +55,11 @@ pub async fn change_znode(
     };
     let changed = async {
         let change = form.change(deed, file).map_err(invalid)?;
-        state.services.change_znode(&cx, &name, &change, Confirmed { reason: &form.reason, typed: &form.typed }).await
+        let confirmed = Confirmed { reason: &form.reason, typed: &form.typed, seen: form.seen().map_err(invalid)? };
+        state.services.change_znode(&cx, &name, &change, confirmed).await
     };
     match changed.await {
-        Ok(changed) => {
-            let leads_to = if deed == ZnodeDeed::Delete { changed.path.parent() } else { Some(changed.path) };
-            to(&name, leads_to.as_ref())
-        }
+        Ok(changed) => to(&name, &changed.shown),
         Err(error) => {
             let attempt = Attempt { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
@@ -96,7 +94,7 @@ pub async fn undo_znode_change(
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     match services.undo_znode_change(&cx, &name, number).await {
-        Ok(changed) => to(&name, Some(&changed.path)),
+        Ok(changed) => to(&name, &changed.shown),
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
             let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
@@ -105,8 +103,8 @@ pub async fn undo_znode_change(
     }
 }
 
-fn to(name: &EnsembleName, path: Option<&ZnodePath>) -> Response {
-    Redirect::to(&routes::znode(name, path.map_or("", ZnodePath::as_str)).to_string()).into_response()
+fn to(name: &EnsembleName, path: &ZnodePath) -> Response {
+    Redirect::to(&routes::znode(name, path.as_str()).to_string()).into_response()
 }
 
 /// The fields of a form, and the file where one was chosen.

@@ -1,7 +1,7 @@
 //! Importing a tree: what is there already stays as it is, unless it shall be replaced.
 
 use app::model::{
-    EnsembleName, Verb,
+    EnsembleName, Verb, Zxid,
     access::Rights,
     audit::AuditAction,
     page::ImportPage,
@@ -118,9 +118,9 @@ impl Services {
                     let Record { path, data, acl, .. } = record;
                     writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None });
                 }
-                There::Other { version } if replace => {
+                There::Other { version, czxid } if replace => {
                     imported.replaced += 1;
-                    writes.push(Write::Set { path: record.path, data: record.data, version });
+                    writes.push(Write::Set { path: record.path, data: record.data, version, czxid: Some(czxid) });
                 }
                 There::Other { .. } | There::Kept => {
                     imported.conflicts += 1;
@@ -147,6 +147,7 @@ enum There {
     Kept,
     Other {
         version: i32,
+        czxid: Zxid,
     },
 }
 
@@ -155,7 +156,7 @@ async fn there(session: &Session, records: &[Record]) -> Result<Vec<There>, Read
     let judge = |index: usize, answer| match answer {
         Answer::Data(data, _) if records[index].has_data(data.as_deref()) => Ok(There::Same),
         Answer::Data(_, stat) if stat.is_ephemeral() || !is_of_clients(&paths[index]) => Ok(There::Kept),
-        Answer::Data(_, stat) => Ok(There::Other { version: stat.version }),
+        Answer::Data(_, stat) => Ok(There::Other { version: stat.version, czxid: stat.czxid }),
         Answer::Denied => Err(ReadError::NoAuth),
         Answer::Gone | Answer::Children(_) => Ok(There::Missing),
     };

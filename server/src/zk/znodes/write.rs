@@ -5,14 +5,15 @@ mod made;
 use std::{iter::once, time::Duration};
 
 use app::model::{
+    Zxid,
     znode::{Acl, ZnodePath},
     znode_change::ZnodeMode,
 };
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
-use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError};
+use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
 
-use super::{base64_text, convert};
+use super::{ReadError, base64_text, convert, meaning};
 use crate::zk::{null_data::to_wire, session::Session};
 
 /// The time for one transaction.
@@ -24,6 +25,8 @@ const MOST_WRITES: usize = 1_000;
 const AROUND: usize = 100;
 
 /// One write. Each names the version that it expects, so that it never takes away what nobody has seen.
+///
+/// A recreated znode starts at version 0 again, so a write also names the `czxid`. ZooKeeper can't check that; it is compared just before sending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Write {
@@ -42,11 +45,24 @@ pub enum Write {
         #[serde(with = "base64_text")]
         data: Option<Vec<u8>>,
         version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
     },
     /// Another ACL; the version is that of the ACL.
-    Acl { path: ZnodePath, acl: Vec<Acl>, version: i32 },
+    Acl {
+        path: ZnodePath,
+        acl: Vec<Acl>,
+        version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
+    },
     /// No such znode any more.
-    Delete { path: ZnodePath, version: i32 },
+    Delete {
+        path: ZnodePath,
+        version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
+    },
 }
 
 impl Write {
@@ -57,11 +73,28 @@ impl Write {
         }
     }
 
+    /// The transaction that created the znode it is meant for.
+    pub const fn czxid(&self) -> Option<Zxid> {
+        match self {
+            Write::Create { .. } => None,
+            Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } => *czxid,
+        }
+    }
+
     /// The bytes that it carries.
     pub fn bytes(&self) -> usize {
         let data = if let Write::Create { data, .. } | Write::Set { data, .. } = self { data.as_ref().map_or(0, Vec::len) } else { 0 };
         data + self.path().as_str().len() + AROUND
     }
+}
+
+/// The result of a [`Write::Create`].
+#[derive(Clone, Debug)]
+pub struct Created {
+    /// Of a sequential znode, with its number.
+    pub path: ZnodePath,
+    /// `None` if the server didn't say (ZOOKEEPER-4026), or its answer was lost.
+    pub czxid: Option<Zxid>,
 }
 
 /// A write failed. Those of its transaction were not made, and none after it.
@@ -72,7 +105,7 @@ pub struct WriteError {
     pub path: ZnodePath,
     /// So many were made before.
     pub done: usize,
-    /// So many were sent together with it.
+    /// So many were sent together with it; none if it failed before that.
     pub sent: usize,
     /// Why.
     #[source]
@@ -80,57 +113,101 @@ pub struct WriteError {
 }
 
 impl Session {
-    /// Makes writes in their order. Answers the path of the last znode that was created: ZooKeeper may have put a number behind it.
-    pub async fn write(&self, writes: &[Write]) -> Result<Option<ZnodePath>, WriteError> {
-        let (mut done, mut created) = (0, None);
+    /// Makes writes in their order, and adds to `created` for each znode that was created.
+    ///
+    /// A recreated znode fails with [`Error::BadVersion`].
+    pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
+        let mut done = 0;
         for part in parts(writes) {
+            let failed = |sent: usize, (index, cause): (usize, Error)| WriteError { path: part[index].path().clone(), done, sent, cause };
+            let checked = timeout(LIMIT, check_identities(&self.client, part)).await.unwrap_or(Err((0, Error::Timeout)));
+            checked.map_err(|failure| failed(0, failure))?;
             let sent = match part {
                 [one] => timeout(LIMIT, alone(&self.client, one)).await.unwrap_or(Err(Error::Timeout)).map_err(|cause| (0, cause)),
                 together => timeout(LIMIT, transaction(&self.client, together)).await.unwrap_or(Err((0, Error::Timeout))),
             };
-            created = sent.map_err(|(at, cause)| WriteError { path: part[at].path().clone(), done, sent: part.len(), cause })?.or(created);
+            created.extend(sent.map_err(|failure| failed(part.len(), failure))?);
             done += part.len();
         }
-        Ok(created)
+        Ok(())
+    }
+
+    /// Waits until this session's member has everything that the leader has committed.
+    pub async fn catch_up(&self) -> Result<(), ReadError> {
+        timeout(LIMIT, self.client.sync("/")).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning)
     }
 }
 
-async fn alone(client: &Client, write: &Write) -> Result<Option<ZnodePath>, Error> {
+/// Fails with the index of the first write whose znode isn't the one that it is meant for.
+async fn check_identities(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
+    if writes.iter().all(|write| write.czxid().is_none()) {
+        return Ok(());
+    }
+    // A follower may lag. The server answers the reads after the sync.
+    let synced = client.sync("/");
+    let mut asked = Vec::new();
+    for (index, write) in writes.iter().enumerate() {
+        asked.extend(write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))));
+    }
+    synced.await.map_err(|cause| (0, cause))?;
+    for (index, czxid, answer) in asked {
+        match answer.await.map_err(|cause| (index, cause))? {
+            Some(stat) if convert::stat(&stat).czxid == czxid => {}
+            Some(_) => return Err((index, Error::BadVersion)),
+            None => return Err((index, Error::NoNode)),
+        }
+    }
+    Ok(())
+}
+
+fn created(path: ZnodePath, stat: &zookeeper_client::Stat) -> Created {
+    Created { path, czxid: (!stat.is_invalid()).then(|| convert::stat(stat).czxid) }
+}
+
+async fn alone(client: &Client, write: &Write) -> Result<Vec<Created>, Error> {
     match write {
-        Write::Create { path, data, acl, mode, ttl_s } => {
+        Write::Create { path, data, acl, mode, ttl_s, .. } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-            let (_, sequence) = client.create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s)).await?;
-            let numbered = *mode == ZnodeMode::Sequential;
-            Ok(Some(if numbered { ZnodePath::parse(&format!("{path}{sequence}")).unwrap_or_else(|_| path.clone()) } else { path.clone() }))
+            let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s)).await?;
+            let numbered = ZnodePath::parse(&format!("{path}{number}")).ok().filter(|_| *mode == ZnodeMode::Sequential);
+            return Ok(vec![created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
         }
-        Write::Set { path, data, version } => client.set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)).await.map(|_| None),
-        Write::Acl { path, acl, version } => {
+        Write::Set { path, data, version, .. } => {
+            client.set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)).await?;
+        }
+        Write::Acl { path, acl, version, .. } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-            client.set_acl(path.as_str(), &acl, Some(*version)).await.map(|_| None)
+            client.set_acl(path.as_str(), &acl, Some(*version)).await?;
         }
-        Write::Delete { path, version } => client.delete(path.as_str(), Some(*version)).await.map(|()| None),
+        Write::Delete { path, version, .. } => client.delete(path.as_str(), Some(*version)).await?,
     }
+    Ok(Vec::new())
 }
 
-async fn transaction(client: &Client, writes: &[Write]) -> Result<Option<ZnodePath>, (usize, Error)> {
+async fn transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, (usize, Error)> {
     let mut writer = client.new_multi_writer();
     for (index, write) in writes.iter().enumerate() {
         let added = match write {
-            Write::Create { path, data, acl, mode, ttl_s } => {
+            Write::Create { path, data, acl, mode, ttl_s, .. } => {
                 let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
                 writer.add_create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s))
             }
-            Write::Set { path, data, version } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
-            Write::Delete { path, version } => writer.add_delete(path.as_str(), Some(*version)),
+            Write::Set { path, data, version, .. } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
+            Write::Delete { path, version, .. } => writer.add_delete(path.as_str(), Some(*version)),
             // They stand alone: see `parts`.
             Write::Acl { .. } => Err(Error::Unimplemented),
         };
         added.map_err(|cause| (index, cause))?;
     }
-    writer.commit().await.map(|_| None).map_err(|error| match error {
+    let results = writer.commit().await.map_err(|error| match error {
         MultiWriteError::OperationFailed { index, source } => (index, source),
         MultiWriteError::RequestFailed { source } => (0, source),
-    })
+    })?;
+    let creations = writes.iter().zip(results).filter_map(|(write, result)| match result {
+        MultiWriteResult::Create { stat, .. } => Some(created(write.path().clone(), &stat)),
+        _ => None,
+    });
+    Ok(creations.collect())
 }
 
 fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -> CreateOptions<'_> {

@@ -66,6 +66,8 @@ pub enum Field {
     Mode,
     /// A time to live.
     Ttl,
+    /// The transaction that created a znode.
+    Czxid,
     /// A rule of alerts.
     Rule,
     /// A selector of ensembles.
@@ -122,6 +124,7 @@ impl Field {
             Field::Acl => "acl",
             Field::Mode => "mode",
             Field::Ttl => "ttl",
+            Field::Czxid => "czxid",
             Field::Rule => "rule",
             Field::Labels => "labels",
             Field::Limit => "limit",

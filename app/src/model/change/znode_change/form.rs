@@ -2,8 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{MOST_BYTES, QuotaLimit, QuotaLimits, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
+use super::{MOST_BYTES, QuotaLimit, QuotaLimits, Seen, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
 use crate::model::{
+    Zxid,
     create::{Field, FieldFault},
     state::quantity::Quantity,
     znode::{Acl, ZnodePath},
@@ -85,6 +86,10 @@ pub struct ZnodeForm {
     pub hard_znodes: String,
     /// The version that was read.
     pub version: String,
+    /// The `czxid` that was read, like `0x100000002`.
+    pub czxid: String,
+    /// The highest `czxid` that was seen below it.
+    pub newest: String,
     /// Where a copy goes, or the znode itself.
     pub to: String,
     /// `yes` for everything below it, too.
@@ -134,6 +139,11 @@ impl ZnodeForm {
             ZnodeDeed::Move => ZnodeChange::Move { path, to: self::path(Field::To, &self.to)? },
             ZnodeDeed::Delete => ZnodeChange::Delete { path, version: self.version()?, below: self.below()? },
         })
+    }
+
+    /// Returns what was read before the change was asked for.
+    pub fn seen(&self) -> Result<Seen, Wrong> {
+        Ok(Seen { czxid: zxid(&self.czxid)?, newest: zxid(&self.newest)? })
     }
 
     /// The text with the line ends that the znode has.
@@ -204,6 +214,13 @@ fn path(field: Field, text: &str) -> Result<ZnodePath, Wrong> {
 
 fn number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, Wrong> {
     text.trim().parse().map_err(|_| (field, FieldFault::NotANumber { value: text.chars().take(200).collect() }))
+}
+
+fn zxid(text: &str) -> Result<Option<Zxid>, Wrong> {
+    if text.is_empty() {
+        return Ok(None);
+    }
+    Zxid::parse_hex(text).map(Some).ok_or_else(|| (Field::Czxid, FieldFault::NotANumber { value: text.chars().take(200).collect() }))
 }
 
 const fn or<'a>(text: &'a str, otherwise: &'a str) -> &'a str {

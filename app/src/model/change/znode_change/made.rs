@@ -1,7 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::model::{
-    Timestamp,
+    Timestamp, Zxid,
     audit::{AuditAction, AuditResult},
     znode::ZnodePath,
 };
@@ -17,6 +17,17 @@ pub struct Below {
     pub ephemeral: u64,
     /// The first of them.
     pub first: Vec<ZnodePath>,
+    /// The highest `czxid` among them.
+    pub newest: Option<Zxid>,
+}
+
+/// The znodes that were read before a change was asked for. The change applies to no others.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Seen {
+    /// The `czxid` of the znode itself.
+    pub czxid: Option<Zxid>,
+    /// The highest `czxid` below it.
+    pub newest: Option<Zxid>,
 }
 
 /// A change that was made from here.

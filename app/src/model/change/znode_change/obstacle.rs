@@ -8,6 +8,8 @@ use crate::model::znode::PathFault;
 pub enum ZnodeObstacle {
     /// It has this version by now.
     Changed { version: i32 },
+    /// The znode that was read has been deleted, and another created at its path.
+    Recreated,
     /// There is one of that path already.
     Exists,
     /// Its parent is missing.
@@ -42,6 +44,8 @@ pub enum ZnodeObstacle {
     NotOffered,
     /// What was there before the change was not kept, or has been forgotten.
     NotKept,
+    /// The change failed, or its outcome is unknown.
+    NotCompleted,
     /// It was undone already, or something else was written since.
     Superseded,
     /// So many of the znodes are changed, and the rest is not.
@@ -86,5 +90,31 @@ impl ZnodeFault {
     /// Quotes a malformed ACL entry, unless it may hold a password.
     pub fn bad_acl_entry(text: &str) -> Self {
         if text.to_lowercase().contains("digest") { Self::NotADigest } else { Self::Acl { entry: text.chars().take(200).collect() } }
+    }
+}
+
+/// Why a change can't be undone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NoUndo {
+    /// It has more znodes or data than are stored.
+    TooLarge,
+    /// It touches `znodes.secret`.
+    Secret,
+    /// An ACL hides data or digests.
+    Unreadable,
+    /// It only deletes ephemeral znodes.
+    Ephemeral,
+}
+
+impl NoUndo {
+    /// The word in answers.
+    pub const fn key(self) -> &'static str {
+        match self {
+            NoUndo::TooLarge => "too_large",
+            NoUndo::Secret => "secret",
+            NoUndo::Unreadable => "unreadable",
+            NoUndo::Ephemeral => "ephemeral",
+        }
     }
 }

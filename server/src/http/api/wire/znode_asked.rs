@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::{
     error::{Error, Result},
-    service::znode::invalid,
+    service::znode::{Confirmed, invalid},
 };
 
 /// A new znode.
@@ -60,6 +60,9 @@ pub struct WriteZnode {
     base64: Option<String>,
     /// Whether data without bytes is null instead of empty.
     null: bool,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    pub czxid: String,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
@@ -83,6 +86,9 @@ pub struct SetZnodeAcl {
     /// How many znodes stand at and below it, where all of them get the ACL: `count` of a dry run.
     #[schema(nullable = false)]
     below: Option<u64>,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    pub czxid: String,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
@@ -101,6 +107,9 @@ pub struct CopyZnode {
     /// The new path. Its parent must be there.
     #[schema(example = "/config/orders-2")]
     to: String,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    pub czxid: String,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
@@ -122,6 +131,9 @@ pub struct DeleteZnode {
     /// How many znodes stand at and below it, where all of them go: `count` of a dry run.
     #[schema(nullable = false)]
     below: Option<u64>,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    pub czxid: String,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
@@ -193,6 +205,12 @@ fn with_data(form: ZnodeForm, deed: ZnodeDeed, bytes: Vec<u8>, is_null: bool) ->
         return read(&ZnodeForm { written: Written::Null.key().into(), ..form }, deed, None);
     }
     read(&form, deed, Some(bytes))
+}
+
+/// Builds the confirmation from the fields `reason`, `confirm` and `czxid` of a request.
+pub fn confirmed<'a>(reason: &'a str, typed: &'a str, czxid: &str) -> Result<Confirmed<'a>> {
+    let seen = ZnodeForm { czxid: czxid.to_owned(), ..ZnodeForm::default() }.seen().map_err(invalid)?;
+    Ok(Confirmed { reason, typed, seen })
 }
 
 fn with_below(count: Option<u64>) -> ZnodeForm {

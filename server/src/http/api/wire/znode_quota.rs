@@ -62,6 +62,9 @@ pub struct SetZnodeQuota {
     /// `quota.version` as it was read, -1 where there was none; any where it is absent.
     #[schema(nullable = false)]
     version: Option<i32>,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    pub czxid: String,
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,

@@ -1,84 +1,107 @@
 //! What brings back the state before some writes.
 
-use app::model::{znode::Acl, znode_change::ZnodeMode};
+use std::borrow::Cow;
 
-use super::{Trouble, answers, is_numbered};
-use crate::zk::{
-    session::Session,
-    znodes::{ReadError, Write, quota},
+use app::model::{
+    znode::{Acl, ZnodePath},
+    znode_change::{NoUndo, ZnodeMode},
 };
 
-/// More than so many writes, or bytes, are not kept.
-const MOST: usize = 5_000;
-const MOST_BYTES: usize = 4 << 20;
+use super::{Trouble, answers};
+use crate::zk::{
+    session::Session,
+    znodes::{Created, ReadError, Told, Write, quota},
+};
 
-/// What undoes some writes, the last of them first; nothing in place of what ended with its session and does not come back.
-pub struct Inverse(Vec<Option<Write>>);
+/// More writes, or bytes, are not kept.
+const MAX_WRITES: usize = 5_000;
+const MAX_BYTES: usize = 4 << 20;
+
+/// For each write, how it is undone.
+pub struct Inverse(Vec<Step>);
+
+enum Step {
+    Write(Write),
+    /// Deleting the znode that the write created, whose `czxid` is known only afterwards.
+    DeleteCreated,
+    /// Keeping a znode that the write created.
+    KeepCreated,
+    /// An ephemeral znode doesn't come back.
+    Nothing,
+}
 
 impl Inverse {
-    /// The writes that undo the first so many, as JSON; nothing where there is nothing to do.
-    pub fn of_first(&self, done: usize) -> Option<String> {
-        let from = self.0.len().saturating_sub(done);
-        let undo: Vec<&Write> = self.0[from..].iter().flatten().collect();
+    /// Returns the writes that undo the first `done`, as JSON. `None` if there are none, or a created znode can't be identified.
+    pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
+        let mut created = created.iter();
+        let mut undo = Vec::new();
+        for step in self.0.iter().take(done) {
+            match step {
+                Step::Write(write) => undo.push(Cow::Borrowed(write)),
+                Step::DeleteCreated => {
+                    let Created { path, czxid } = created.next()?;
+                    undo.push(Cow::Owned(Write::Delete { path: path.clone(), version: 0, czxid: Some((*czxid)?) }));
+                }
+                Step::KeepCreated => drop(created.next()),
+                Step::Nothing => {}
+            }
+        }
+        undo.reverse();
         if undo.is_empty() { None } else { serde_json::to_string(&undo).ok() }
     }
 }
 
-/// What undoes these, read from what there is now; nothing where that is too much to keep, or not known whole.
-pub async fn of(session: &Session, writes: &[Write]) -> Result<Option<Inverse>, Trouble> {
-    if writes.len() > MOST || is_numbered(writes) {
-        return Ok(None);
+/// Reads what undoes these writes, or says why it can't be kept. Sizes are checked before any data is read.
+pub async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
+    if writes.len() > MAX_WRITES {
+        return Ok(Err(NoUndo::TooLarge));
     }
-    let asked: Vec<_> = writes.iter().rev().map(|write| one(session, write)).collect();
-    let undone = answers(asked).await?;
-    if undone.iter().any(|undone| matches!(undone, Undone::Unknown)) {
-        return Ok(None);
+    let overwritten = writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
+    let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();
+    let size = |told: Told| if let Told::Stat(stat) = told { stat.data_length.unsigned_abs() as usize } else { 0 };
+    if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
+        return Ok(Err(NoUndo::TooLarge));
     }
-    let undo: Vec<_> = undone.into_iter().map(|undone| if let Undone::By(write) = undone { Some(write) } else { None }).collect();
-    let bytes: usize = undo.iter().flatten().map(Write::bytes).sum();
-    Ok((bytes <= MOST_BYTES).then_some(Inverse(undo)))
-}
-
-enum Undone {
-    By(Write),
-    /// Nothing is to be done for it.
-    ByItself,
-    /// The ACL does not tell all.
-    Unknown,
-}
-
-async fn one(session: &Session, write: &Write) -> Result<Undone, Trouble> {
-    let path = write.path().clone();
-    let undone = match write {
-        // The way to a quota stays: others may be kept there by now.
-        Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => Undone::ByItself,
-        Write::Create { .. } => Undone::By(Write::Delete { path, version: 0 }),
-        Write::Set { version, .. } => match session.data_and_stat(&path).await {
-            Ok((data, _)) => Undone::By(Write::Set { path, data, version: version + 1 }),
-            Err(ReadError::NoAuth) => Undone::Unknown,
-            Err(error) => return Err(error.into()),
-        },
-        Write::Acl { version, .. } => match acl(session, write).await? {
-            Some(acl) => Undone::By(Write::Acl { path, acl, version: version + 1 }),
-            None => Undone::Unknown,
-        },
-        Write::Delete { .. } => match session.data_and_stat(&path).await {
-            Ok((_, stat)) if stat.is_ephemeral() => Undone::ByItself,
-            Ok((data, _)) => match acl(session, write).await? {
-                Some(acl) => Undone::By(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None }),
-                None => Undone::Unknown,
-            },
-            Err(ReadError::NoAuth) => Undone::Unknown,
-            Err(error) => return Err(error.into()),
-        },
+    let steps = match answers(writes.iter().map(|write| step(session, write)).collect()).await {
+        Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
+        steps => steps?,
     };
-    Ok(undone)
+    let bytes: usize = steps.iter().map(|step| if let Step::Write(write) = step { write.bytes() } else { 0 }).sum();
+    Ok(if bytes > MAX_BYTES {
+        Err(NoUndo::TooLarge)
+    } else if !steps.is_empty() && steps.iter().all(|step| matches!(step, Step::Nothing)) {
+        Err(NoUndo::Ephemeral)
+    } else {
+        Ok(Inverse(steps))
+    })
 }
 
-async fn acl(session: &Session, write: &Write) -> Result<Option<Vec<Acl>>, Trouble> {
-    match session.acl(write.path()).await {
-        Ok(acl) => Ok(Some(acl).filter(|acl| !acl.iter().any(Acl::is_masked))),
-        Err(ReadError::NoAuth) => Ok(None),
-        Err(error) => Err(error.into()),
-    }
+async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
+    let path = write.path().clone();
+    let undo = match write {
+        // The way to a quota stays: others may be kept there by now.
+        Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
+        Write::Create { .. } => return Ok(Step::DeleteCreated),
+        Write::Set { version, .. } => {
+            let (data, stat) = session.data_and_stat(&path).await?;
+            Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid) }
+        }
+        Write::Acl { version, czxid, .. } => {
+            Write::Acl { acl: whole_acl(session, &path).await?, path, version: version.wrapping_add(1), czxid: *czxid }
+        }
+        Write::Delete { .. } => {
+            let (data, stat) = session.data_and_stat(&path).await?;
+            if stat.is_ephemeral() {
+                return Ok(Step::Nothing);
+            }
+            Write::Create { acl: whole_acl(session, &path).await?, path, data, mode: ZnodeMode::Persistent, ttl_s: None }
+        }
+    };
+    Ok(Step::Write(undo))
+}
+
+/// Hidden digests count as a refusal.
+async fn whole_acl(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
+    let acl = session.acl(path).await?;
+    if acl.iter().any(Acl::is_masked) { Err(ReadError::NoAuth) } else { Ok(acl) }
 }

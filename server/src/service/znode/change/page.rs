@@ -77,6 +77,7 @@ fn below(found: &[crate::zk::znodes::Found]) -> Below {
         bytes: found.iter().map(|found| found.bytes().len() as u64).sum(),
         ephemeral: found.iter().filter(|found| found.stat.is_ephemeral()).count() as u64,
         first: found.iter().take(NAMED).map(|found| found.path.clone()).collect(),
+        newest: found.iter().map(|found| found.stat.czxid).max(),
     }
 }
 
@@ -84,11 +85,13 @@ fn below(found: &[crate::zk::znodes::Found]) -> Below {
 async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat, form: &mut ZnodeForm) -> Result<(), Trouble> {
     form.path = path.to_string();
     form.version = stat.version.to_string();
+    form.czxid = stat.czxid.to_string();
     match deed {
         ZnodeDeed::Create => form.mode = ZnodeMode::Persistent.key().into(),
         ZnodeDeed::Write => {
             let (data, stat) = session.data_and_stat(path).await?;
             form.version = stat.version.to_string();
+            form.czxid = stat.czxid.to_string();
             editor::fill(form, data.as_deref());
         }
         ZnodeDeed::Acl => {

@@ -6,8 +6,8 @@ mod quota;
 mod tree;
 
 use app::model::{
-    znode::ZnodePath,
-    znode_change::{Keeper, ZnodeChange, ZnodeObstacle},
+    znode::{Stat, ZnodePath},
+    znode_change::{Keeper, Seen, ZnodeChange, ZnodeObstacle},
 };
 use serde_json::{Value, json};
 
@@ -37,11 +37,12 @@ pub struct Prepared {
 }
 
 /// The writes of a change.
-pub async fn writes(session: &Session, change: &ZnodeChange) -> Result<Prepared, Trouble> {
+pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Result<Prepared, Trouble> {
     let path = change.path();
     if is_reserved(change) {
         return Err(Trouble::blocked(path, ZnodeObstacle::Reserved));
     }
+    session.catch_up().await?;
     let (writes, leads_to, ephemeral, about) = match change {
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
@@ -57,40 +58,49 @@ pub async fn writes(session: &Session, change: &ZnodeChange) -> Result<Prepared,
             (vec![create], path.clone(), false, about)
         }
         ZnodeChange::Write { data, version, .. } => {
-            let stat = session.stat(path).await?;
+            let stat = stat_as_seen(session, path, seen).await?;
             as_read(path, *version, stat.version)?;
             let about = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
-            let set = Write::Set { path: path.clone(), data: data.clone(), version: *version };
+            let set = Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid) };
             (vec![set], path.clone(), stat.is_ephemeral(), about)
         }
         ZnodeChange::Acl { acl, version, below, .. } => {
-            as_read(path, *version, session.stat(path).await?.aversion)?;
+            let stat = stat_as_seen(session, path, seen).await?;
+            as_read(path, *version, stat.aversion)?;
             let acl = unmasked(path, acl, session.acl(path).await?)?;
-            let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version }];
+            let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version, czxid: Some(stat.czxid) }];
             let mut found = Vec::new();
-            if let Some(seen) = below {
+            if let Some(count) = below {
                 found = tree(session, path, MOST).await?;
-                as_seen(path, *seen, &found)?;
+                as_seen(path, *count, seen, &found)?;
                 let others = found.iter().skip(1);
-                writes.extend(others.map(|found| Write::Acl { path: found.path.clone(), acl: acl.clone(), version: found.stat.aversion }));
+                writes.extend(others.map(|found| Write::Acl {
+                    path: found.path.clone(),
+                    acl: acl.clone(),
+                    version: found.stat.aversion,
+                    czxid: Some(found.stat.czxid),
+                }));
             }
             let told: Vec<String> = acl.into_iter().map(|entry| entry.masked().to_string()).collect();
             let about = json!({ "znode": path, "acl": told, "znodes": writes.len() });
             (writes, path.clone(), found.iter().any(is_ephemeral), about)
         }
         ZnodeChange::Quota { limits, version, .. } => {
+            stat_as_seen(session, path, seen).await?;
             let writes = quota::writes(session, path, limits, *version).await?;
             let limits: serde_json::Map<_, _> = limits.iter().map(|(limit, most)| (limit.key().to_owned(), json!(most))).collect();
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {
             let found = copied(session, path, to).await?;
+            found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
             let writes = creates(session, path, to, &found).await?;
             let about = json!({ "znode": path, "to": to, "znodes": writes.len() });
             (writes, to.clone(), false, about)
         }
         ZnodeChange::Move { to, .. } => {
             let found = copied(session, path, to).await?;
+            found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
             let mut writes = creates(session, path, to, &found).await?;
             let about = json!({ "znode": path, "to": to, "znodes": writes.len() });
             writes.extend(deletes(&found));
@@ -98,19 +108,22 @@ pub async fn writes(session: &Session, change: &ZnodeChange) -> Result<Prepared,
         }
         ZnodeChange::Delete { version, below, .. } => {
             let (writes, ephemeral) = match below {
-                Some(seen) => {
+                Some(count) => {
                     let found = tree(session, path, MOST).await?;
-                    as_seen(path, *seen, &found)?;
+                    as_seen(path, *count, seen, &found)?;
+                    if let Some((version, top)) = version.zip(found.first()) {
+                        as_read(path, version, top.stat.version)?;
+                    }
                     (deletes(&found), found.iter().any(is_ephemeral))
                 }
                 None => {
-                    let stat = session.stat(path).await?;
+                    let stat = stat_as_seen(session, path, seen).await?;
                     if stat.num_children > 0 {
                         let children = u64::from(stat.num_children.unsigned_abs());
                         return Err(Trouble::blocked(path, ZnodeObstacle::NotEmpty { children }));
                     }
                     as_read(path, version.unwrap_or(stat.version), stat.version)?;
-                    let delete = Write::Delete { path: path.clone(), version: version.unwrap_or(stat.version) };
+                    let delete = Write::Delete { path: path.clone(), version: stat.version, czxid: Some(stat.czxid) };
                     (vec![delete], stat.is_ephemeral())
                 }
             };
@@ -127,11 +140,28 @@ fn as_read(path: &ZnodePath, read: i32, version: i32) -> Result<(), Trouble> {
     if read == version { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Changed { version })) }
 }
 
-fn as_seen(path: &ZnodePath, seen: u64, found: &[Found]) -> Result<(), Trouble> {
+async fn stat_as_seen(session: &Session, path: &ZnodePath, seen: Seen) -> Result<Stat, Trouble> {
+    let stat = session.stat(path).await?;
+    check_czxid(path, seen, &stat)?;
+    Ok(stat)
+}
+
+fn check_czxid(path: &ZnodePath, seen: Seen, stat: &Stat) -> Result<(), Trouble> {
+    if seen.czxid.is_none_or(|czxid| czxid == stat.czxid) { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Recreated)) }
+}
+
+/// Checks that a tree has as many znodes as were seen, and no newer one.
+fn as_seen(path: &ZnodePath, seen_count: u64, seen: Seen, found: &[Found]) -> Result<(), Trouble> {
+    found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
     let count = found.len() as u64;
-    if count == seen { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Others { count })) }
+    let has_newer = seen.newest.is_some_and(|newest| found.iter().any(|found| found.stat.czxid > newest));
+    if count == seen_count && !has_newer { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Others { count })) }
 }
 
 fn deletes(found: &[Found]) -> Vec<Write> {
-    found.iter().rev().map(|found| Write::Delete { path: found.path.clone(), version: found.stat.version }).collect()
+    found
+        .iter()
+        .rev()
+        .map(|found| Write::Delete { path: found.path.clone(), version: found.stat.version, czxid: Some(found.stat.czxid) })
+        .collect()
 }

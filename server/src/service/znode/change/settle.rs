@@ -13,32 +13,61 @@ use crate::{
     service::Services,
     zk::{
         session::Session,
-        znodes::{Write, WriteError},
+        znodes::{Created, Told, Write, WriteError},
     },
 };
 
 impl Services {
-    /// Makes the writes. Answers the path of what was created.
-    pub(super) async fn make(&self, cx: &OpContext, name: &EnsembleName, session: &Session, writes: &[Write]) -> Result<Option<ZnodePath>> {
-        match session.write(writes).await {
-            Ok(created) => Ok(created),
-            Err(error) if is_lost(&error.cause) => {
-                self.browsing.sessions.forget(name);
-                // Of writes that were sent together the last one tells about all.
-                let last = writes.get((error.done + error.sent).saturating_sub(1));
-                let made = match (self.session_of(cx, name, &error.path).await, last) {
-                    (Ok(session), Some(last)) => session.has_made(last).await,
-                    _ => None,
-                };
-                after_all(name, writes.len(), made, error)
+    /// Makes the writes, and adds to `created` for each znode that was created.
+    pub(super) async fn make(
+        &self,
+        cx: &OpContext,
+        name: &EnsembleName,
+        session: &Session,
+        writes: &[Write],
+        created: &mut Vec<Created>,
+    ) -> Result<()> {
+        let error = match session.write(writes, created).await {
+            Ok(()) => return Ok(()),
+            Err(error) if is_lost(&error.cause) => error,
+            Err(error) => return Err(refused(session, writes, error).await),
+        };
+        self.browsing.sessions.forget(name);
+        let unanswered = &writes[error.done..error.done + error.sent];
+        // Of writes that were sent together the last one tells about all.
+        let made = match (self.session_of(cx, name, &error.path).await, unanswered.last()) {
+            (_, None) => Some(true),
+            (Ok(session), Some(last)) => session.has_made(last).await,
+            (Err(_), Some(_)) => None,
+        };
+        if made == Some(true) {
+            let creations = unanswered.iter().filter(|write| matches!(write, Write::Create { .. }));
+            created.extend(creations.map(|write| Created { path: write.path().clone(), czxid: None }));
+        }
+        after_all(name, writes.len(), made, error)
+    }
+
+    /// Looks up the `czxid` of created znodes whose server didn't tell it. One that has been written since keeps none.
+    pub(super) async fn identify(&self, cx: &OpContext, name: &EnsembleName, created: &mut [Created]) {
+        let unknown: Vec<&mut Created> = created.iter_mut().filter(|created| created.czxid.is_none()).collect();
+        if unknown.is_empty() {
+            return;
+        }
+        let Ok(session) = self.session(cx, name).await else { return };
+        let paths: Vec<ZnodePath> = unknown.iter().map(|created| created.path.clone()).collect();
+        for (created, told) in unknown.into_iter().zip(session.stats(&paths).await.unwrap_or_default()) {
+            if let Told::Stat(stat) = told
+                && stat.version == 0
+                && !stat.is_ephemeral()
+            {
+                created.czxid = Some(stat.czxid);
             }
-            Err(error) => Err(refused(session, writes, error).await),
         }
     }
 }
 
 /// How writes ended whose answer was lost, once somebody looked. What is not there may still come, unless its session has ended.
-fn after_all(name: &EnsembleName, all: usize, made: Option<bool>, error: WriteError) -> Result<Option<ZnodePath>> {
+fn after_all(name: &EnsembleName, all: usize, made: Option<bool>, error: WriteError) -> Result<()> {
     let path = error.path.clone();
     let done = match (made, &error.cause) {
         (Some(true), _) => error.done + error.sent,
@@ -50,7 +79,7 @@ fn after_all(name: &EnsembleName, all: usize, made: Option<bool>, error: WriteEr
             let kind = AppError::EnsembleSilent { name: name.clone() };
             Err(Error::new(kind, format!("could not change znode {path}: nothing was written")).because(error))
         }
-        done if done == all => Ok(None),
+        done if done == all => Ok(()),
         done => Err(blocked(&path, ZnodeObstacle::Partly { done: done as u64, all: all as u64 }).because(error)),
     }
 }
@@ -87,8 +116,11 @@ async fn refused(session: &Session, writes: &[Write], error: WriteError) -> Erro
         Cause::NodeExists => ZnodeObstacle::Exists,
         Cause::BadVersion => {
             let is_acl = writes.iter().any(|write| matches!(write, Write::Acl { .. }));
-            let version = session.stat(&path).await.map_or(0, |stat| if is_acl { stat.aversion } else { stat.version });
-            ZnodeObstacle::Changed { version }
+            let meant = writes.iter().find(|write| *write.path() == path).and_then(Write::czxid);
+            match session.stat(&path).await {
+                Ok(stat) if meant.is_some_and(|czxid| czxid != stat.czxid) => ZnodeObstacle::Recreated,
+                stat => ZnodeObstacle::Changed { version: stat.map_or(0, |stat| if is_acl { stat.aversion } else { stat.version }) },
+            }
         }
         Cause::NotEmpty => {
             let children = session.stat(&path).await.map_or(1, |stat| stat.num_children.unsigned_abs());

@@ -2,7 +2,7 @@
 
 use app::model::znode_change::ZnodeMode;
 
-use super::{LIMIT, Write, timeout};
+use super::Write;
 use crate::zk::{session::Session, znodes::ReadError};
 
 impl Session {
@@ -10,11 +10,12 @@ impl Session {
     /// still be on its way, as long as the session that sent it lives. That one must not be taken up through another member to end it: a follower of 3.9.4 takes
     /// the requests of both connections for each other's, and ends (`Committed proposal cached out of order`).
     pub async fn has_made(&self, write: &Write) -> Option<bool> {
-        timeout(LIMIT, self.client.sync("/")).await.ok()?.ok()?;
+        self.catch_up().await.ok()?;
         let now = self.data_and_stat(write.path()).await;
         match (write, now) {
             (Write::Create { mode: ZnodeMode::Sequential, .. }, _)
             | (_, Err(ReadError::NoAuth | ReadError::Lost(_) | ReadError::Other(_))) => None,
+            (_, Ok((_, stat))) if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => None,
             (Write::Delete { .. }, Err(ReadError::NoNode)) => Some(true),
             (Write::Create { .. }, Err(ReadError::NoNode)) => Some(false),
             (Write::Create { data, .. }, Ok((now, stat))) => (stat.version == 0 && now == *data).then_some(true),

@@ -16,7 +16,6 @@ const MOST: usize = 10_000;
 
 /// The writes that give a znode these limits, or take its quota away where there are none.
 pub async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, version: Option<i32>) -> Result<Vec<Write>, Trouble> {
-    session.stat(path).await?;
     let [at, used] = quota::records(path);
     let now = session.stats(&[at.clone(), used.clone()]).await?;
     let versions = now.into_iter().map(|told| if let Told::Stat(stat) = told { stat.version } else { -1 }).collect::<Vec<_>>();
@@ -24,13 +23,16 @@ pub async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, v
     as_read(path, version.unwrap_or(seen), seen)?;
     if limits.is_empty() {
         let records = [(used, counted), (at, seen)];
-        let deletes: Vec<Write> =
-            records.into_iter().filter(|(_, version)| *version >= 0).map(|(path, version)| Write::Delete { path, version }).collect();
+        let deletes: Vec<Write> = records
+            .into_iter()
+            .filter(|(_, version)| *version >= 0)
+            .map(|(path, version)| Write::Delete { path, version, czxid: None })
+            .collect();
         return if deletes.is_empty() { Err(Trouble::blocked(path, ZnodeObstacle::NoQuota)) } else { Ok(deletes) };
     }
     let data = quota::written(limits);
     if seen >= 0 {
-        return Ok(vec![Write::Set { path: at, data: Some(data), version: seen }]);
+        return Ok(vec![Write::Set { path: at, data: Some(data), version: seen, czxid: None }]);
     }
     if let Some(other) = on_the_way(session, path).await? {
         return Err(Trouble::blocked(&other, ZnodeObstacle::HasQuota));
