@@ -153,6 +153,9 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::TooMany { most } => {
             so(format!("{path} has more than {}.", count(most, "znode", "znodes")), "Change smaller parts of it.")
         }
+        ZnodeObstacle::TooManyBytes { most } => {
+            so(format!("{path} holds more than {}.", bytes(most)), "Change smaller parts of it, or export and import it.")
+        }
         ZnodeObstacle::Reserved => so(format!("{path} is reserved."), "ZooKeeper keeps its own records below /zookeeper."),
         ZnodeObstacle::Within => so(format!("{path} is inside the znode itself."), "Choose a path outside it."),
         ZnodeObstacle::Kept { by: Keeper::Session } => so(format!("A client holds {path}."), "Type its name to confirm."),

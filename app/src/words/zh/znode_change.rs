@@ -142,6 +142,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         }
         ZnodeObstacle::Others { count } => so(format!("未做任何修改：{path} 现有 {} 个 znode。", thousands(count)), "请查看后再次确认。"),
         ZnodeObstacle::TooMany { most } => so(format!("{path} 超过 {} 个 znode。", thousands(most)), "请分批修改。"),
+        ZnodeObstacle::TooManyBytes { most } => so(format!("{path} 的内容超过 {}。", bytes(most)), "请分批修改，或先导出再导入。"),
         ZnodeObstacle::Reserved => so(format!("{path} 为保留路径。"), "/zookeeper 之下是 ZooKeeper 自己的记录。"),
         ZnodeObstacle::Within => so(format!("{path} 位于该 znode 之内。"), "请选择其外部的路径。"),
         ZnodeObstacle::Kept { by: Keeper::Session } => so(format!("有客户端持有 {path}。"), "请输入其名称以确认。"),

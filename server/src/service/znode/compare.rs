@@ -9,11 +9,12 @@ use app::{
         access::Scope,
         page::{ComparePage, CompareQuery, Difference},
         znode::ZnodePath,
+        znode_change::ZnodeObstacle,
     },
 };
 use tokio::time::Instant;
 
-use super::{Imported, Record, Trouble, is_of_clients, parse};
+use super::{Imported, Record, Trouble, change::blocked, is_of_clients, parse};
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -29,6 +30,7 @@ pub(super) const PIECE: Duration = Duration::from_secs(5);
 pub(super) const ROWS: usize = 200;
 /// Ensembles to choose from.
 const OFFERED: usize = 500;
+const MAX_CARRIED_BYTES: usize = 16 << 20;
 
 /// A tree, from where it is compared on.
 struct Tree {
@@ -89,13 +91,21 @@ impl Services {
         reason: &str,
     ) -> Result<Imported> {
         let (path, with, other) = sides(name, query)?;
-        let mut records = Vec::with_capacity(chosen.len());
+        let mut chosen: Vec<&str> = chosen.iter().map(String::as_str).collect();
+        chosen.sort_by(|one, other| in_order(one, other));
+        chosen.dedup();
+        let (mut records, mut bytes) = (Vec::new(), 0);
         for below in chosen {
             let (from, to) = (join(&path, below)?, join(&other, below)?);
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
+            cx.authorize_at(Verb::ZnodeWrite, &with, &to)?;
             let session = self.session_of(cx, name, &from).await?;
             let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?.0, session.acl(&from).await?)) };
             let (data, acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
+            bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len);
+            if bytes > MAX_CARRIED_BYTES {
+                return Err(blocked(&path, ZnodeObstacle::TooManyBytes { most: MAX_CARRIED_BYTES as u64 }));
+            }
             records.push(Record { path: to, data, may_be_null: false, acl });
         }
         self.import_znodes(cx, &with, records, (true, reason, false)).await

@@ -195,3 +195,13 @@ async fn what_an_acl_hides_is_neither_called_missing_nor_the_same() {
     let page = desk.panel.get(&format!("{}/znodes/{trees}", desk.address)).await.text().await.unwrap();
     assert!(page.contains("ACLs hide 1 branch") && page.contains("0 differences in 1 znode"), "{page}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn large_tree_is_planned_from_its_stats_and_too_large_to_copy() {
+    let desk = Desk::new("large").await;
+    desk.kazoo(&["zk.create(root + '/t')", "for n in range(34): zk.create(f'{root}/t/{n}', bytes(1_000_000))"]).await;
+    assert!(desk.refused("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copy") })).await.contains("holds more than"));
+    let plan = desk.done("delete?dryRun=true", json!({ "path": desk.at("/t") })).await;
+    assert_eq!(plan["below"]["bytes"], 34_000_000);
+    desk.done("delete", json!({ "path": desk.at("/t"), "below": 35 })).await;
+}

@@ -22,6 +22,8 @@ pub enum ZnodeObstacle {
     Others { count: u64 },
     /// More than are changed at once.
     TooMany { most: u64 },
+    /// More bytes than are held at once.
+    TooManyBytes { most: u64 },
     /// Below `/zookeeper` stands what the ensemble keeps for itself.
     Reserved,
     /// It would go into itself.

@@ -74,7 +74,7 @@ impl Services {
 fn below(found: &[crate::zk::znodes::Found]) -> Below {
     Below {
         count: found.len() as u64,
-        bytes: found.iter().map(|found| found.bytes().len() as u64).sum(),
+        bytes: found.iter().map(|found| u64::from(found.stat.data_length.unsigned_abs())).sum(),
         ephemeral: found.iter().filter(|found| found.stat.is_ephemeral()).count() as u64,
         first: found.iter().take(NAMED).map(|found| found.path.clone()).collect(),
         newest: found.iter().map(|found| found.stat.czxid).max(),

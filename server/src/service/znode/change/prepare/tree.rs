@@ -15,42 +15,55 @@ use crate::zk::{
 const MOST_COPIED: usize = 10_000;
 const MOST_BYTES: usize = 32 << 20;
 
-/// Everything at and below a znode, parents first.
+/// Paths of a tree that are held at once.
+pub const MAX_PATH_BYTES: usize = 16 << 20;
+
+/// Everything at and below a znode, parents first, without data.
 pub async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
-    let (mut walk, mut found) = (Walk::from(path), Vec::new());
-    while let Some(step) = walk.next(session).await? {
-        match step {
-            Step::Found(one) => found.push(one),
-            Step::Denied(path) => return Err(Trouble::Denied(path)),
-        }
-        if found.len() > most {
-            return Err(Trouble::blocked(path, ZnodeObstacle::TooMany { most: most as u64 }));
-        }
-    }
-    if found.is_empty() { Err(ReadError::NoNode.into()) } else { Ok(found) }
+    read(session, path, most, false).await
 }
 
+/// The same with data, for a copy.
 pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath) -> Result<Vec<Found>, Trouble> {
     if from.holds(to) {
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
     }
-    let found = tree(session, from, MOST_COPIED).await?;
-    if found.iter().map(|found| found.bytes().len()).sum::<usize>() > MOST_BYTES {
-        return Err(Trouble::blocked(from, ZnodeObstacle::TooMany { most: MOST_COPIED as u64 }));
+    read(session, from, MOST_COPIED, true).await
+}
+
+/// Stops as soon as a limit is exceeded.
+async fn read(session: &Session, path: &ZnodePath, most: usize, keeps_data: bool) -> Result<Vec<Found>, Trouble> {
+    let most_bytes = if keeps_data { MOST_BYTES } else { MAX_PATH_BYTES };
+    let (mut walk, mut found, mut bytes) = (Walk::from(path), Vec::new(), 0);
+    while let Some(step) = walk.next(session).await? {
+        let one = match step {
+            Step::Found(one) if keeps_data => one,
+            Step::Found(one) => Found { data: None, ..one },
+            Step::Denied(path) => return Err(Trouble::Denied(path)),
+        };
+        bytes += one.path.as_str().len() + one.bytes().len();
+        if found.len() + 1 + one.stat.num_children.unsigned_abs() as usize > most {
+            return Err(Trouble::blocked(path, ZnodeObstacle::TooMany { most: most as u64 }));
+        }
+        if bytes > most_bytes {
+            return Err(Trouble::blocked(path, ZnodeObstacle::TooManyBytes { most: most_bytes as u64 }));
+        }
+        found.push(one);
     }
-    Ok(found)
+    if found.is_empty() { Err(ReadError::NoNode.into()) } else { Ok(found) }
 }
 
 /// The same znodes below another one, with their ACLs. Ephemeral ones belong to a session, which a copy has not.
-pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &[Found]) -> Result<Vec<Write>, Trouble> {
-    let lasting: Vec<&Found> = found.iter().filter(|found| !is_ephemeral(found)).collect();
-    let asked: Vec<_> = lasting.iter().map(|found| acl_of(session, &found.path)).collect();
+///
+/// The data is moved out of `found`.
+pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
+    let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_of(session, &found.path)).collect();
     let acls = answers(asked).await?;
-    let create = |(found, acl): (&Found, Vec<Acl>)| {
+    let create = |(found, acl): (&mut Found, Vec<Acl>)| {
         let path = found.path.moved(from, to)?;
-        Some(Write::Create { path, data: found.data.clone(), acl, mode: ZnodeMode::Persistent, ttl_s: None })
+        Some(Write::Create { path, data: found.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None })
     };
-    Ok(lasting.into_iter().zip(acls).filter_map(create).collect())
+    Ok(found.iter_mut().filter(|found| !is_ephemeral(found)).zip(acls).filter_map(create).collect())
 }
 
 async fn acl_of(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, Trouble> {
