@@ -68,6 +68,11 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
         let [what, so] = if held > 0 { (w.kept_below)(held) } else { (w.kept)(keeper).map(str::to_owned) };
         view! { <Note shape=Shape::Warn what so/> }
     });
+    let no_undo = page.no_undo.map(|reason| {
+        let [what, so] = (w.no_undo)(reason);
+        view! { <Note shape=Shape::Warn what so/> }
+    });
+    let undoable = page.no_undo.is_none().then(|| view! { <span class="dim">{w.undoable}</span> });
     let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
     let back = routes::znode(&page.ensemble, page.path.as_str()).to_string();
     let takes = page.deed == ZnodeDeed::Delete;
@@ -75,6 +80,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
         {refused}
         {conflict}
         {kept}
+        {no_undo}
         {page.below.clone().map(|below| view! { <BelowPanel below deed=page.deed/> })}
         <form class="panel" method="post" enctype="multipart/form-data" action=action aria-label=(w.title)(page.deed, page.path.as_str())>
             <div class="body stack">
@@ -82,7 +88,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
                 <div class="row">
                     <button class="btn primary" class:danger=takes>{(w.submit)(page.deed)}</button>
                     <a class="btn plain" data-key="Escape" href=back>{w.cancel}</a>
-                    <span class="dim">{w.undoable}</span>
+                    {undoable}
                 </div>
             </div>
         </form>

@@ -2,7 +2,7 @@
 
 use crate::model::{
     audit::{AuditAction, AuditResult},
-    znode_change::{Below, Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeMode},
+    znode_change::{Below, Keeper, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeMode},
 };
 
 /// Their words.
@@ -53,6 +53,7 @@ pub struct ZnodeChangeWords {
     pub kept_below: fn(u64) -> [String; 2],
     pub typed: fn(&str) -> String,
     pub undoable: &'static str,
+    pub no_undo: fn(NoUndo) -> [&'static str; 2],
     /// Somebody else wrote.
     pub conflict: fn(i32) -> [String; 2],
     pub theirs: &'static str,

@@ -141,7 +141,8 @@ pub fn hits(items: &Value) -> String {
 }
 
 pub fn changed(change: &Value) -> String {
-    format!("{}  change {}", visible(&field(change, "path")), field(change, "number"))
+    let no_undo = change["noUndo"].as_str().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
+    format!("{}  change {}{no_undo}", visible(&field(change, "path")), field(change, "number"))
 }
 
 pub fn changes(items: &Value) -> String {

@@ -6,7 +6,7 @@ use crate::model::{
     EnsembleName, Timestamp,
     client::ClientSession,
     znode::{Acl, ChildrenPage, DataView, Stat, ZnodePath},
-    znode_change::{Below, Conflict, Keeper, Quota, ZnodeChanged, ZnodeDeed, ZnodeForm},
+    znode_change::{Below, Conflict, Keeper, NoUndo, Quota, ZnodeChanged, ZnodeDeed, ZnodeForm},
 };
 
 /// All that the znode page shows: the tree opened along the path, and the selected znode.
@@ -112,6 +112,8 @@ pub struct ZnodeChangePage {
     pub below: Option<Below>,
     /// Who keeps it, where its name must be typed.
     pub kept_by: Option<Keeper>,
+    /// Why the change could not be undone; `None` if it could.
+    pub no_undo: Option<NoUndo>,
     /// What somebody else wrote in the meantime.
     pub conflict: Option<Conflict>,
     /// When this was read.

@@ -26,6 +26,7 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         ("was", form.was.clone()),
         ("lines", form.lines.clone()),
         ("count", count),
+        ("undoable", if page.no_undo.is_none() { "yes".into() } else { String::new() }),
         ("czxid", form.czxid.clone()),
         ("newest", below.as_ref().and_then(|below| below.newest).map(|newest| newest.to_string()).unwrap_or_default()),
     ];

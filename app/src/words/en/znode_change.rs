@@ -3,7 +3,7 @@ use crate::{
     model::{
         audit::{AuditAction, AuditResult},
         znode::ZnodePath,
-        znode_change::{Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+        znode_change::{Keeper, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
     },
     words::number::bytes,
 };
@@ -100,6 +100,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     },
     typed: |name| format!("Type “{name}” to confirm"),
     undoable: "You can undo this until someone else changes it.",
+    no_undo: |reason| ["This can't be undone.", no_undo(reason)],
     conflict: |version| {
         [
             format!("Not saved: version {version} was written while you were editing."),
@@ -135,6 +136,15 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     undone: "undone",
     by: |name| format!("by {name}"),
 };
+
+const fn no_undo(reason: NoUndo) -> &'static str {
+    match reason {
+        NoUndo::TooLarge => "An undo holds at most 5,000 znodes and 4 MB. Export them first if you may need them.",
+        NoUndo::Secret => "The path is configured as secret, so its data is never stored.",
+        NoUndo::Unreadable => "An ACL hides data or digests from Menagerie.",
+        NoUndo::Ephemeral => "Ephemeral znodes don't come back.",
+    }
+}
 
 pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
     let so = |what: String, so: &str| (what, so.to_owned());
@@ -178,6 +188,9 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             "This change can't be undone.".into(),
             "The earlier data was too large to store, is configured as secret, or is older than 30 days.",
         ),
+        ZnodeObstacle::NoUndo(_) => {
+            so("Nothing was changed: no undo can be stored after all.".into(), "Confirm again to go on without one.")
+        }
         ZnodeObstacle::NotCompleted => so("This change can't be undone.".into(), "It failed, or its outcome is unknown."),
         ZnodeObstacle::Superseded => so(format!("{path} was changed again since."), "Edit it instead."),
         ZnodeObstacle::Partly { done, all } => (

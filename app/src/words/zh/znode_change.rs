@@ -6,7 +6,7 @@ use super::{
 use crate::model::{
     audit::{AuditAction, AuditResult},
     znode::ZnodePath,
-    znode_change::{Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+    znode_change::{Keeper, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
 };
 
 pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
@@ -98,6 +98,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     kept_below: |n| [format!("其中 {n} 个 znode 由客户端持有。"), "它们是临时节点，客户端依赖它们，撤销也无法恢复。".into()],
     typed: |name| format!("输入“{name}”以确认"),
     undoable: "只要之后没有其他写入，即可撤销。",
+    no_undo: |reason| ["此修改将无法撤销。", no_undo(reason)],
     conflict: |version| [format!("未保存：编辑期间已写入版本 {version}。"), "你的文本保留在下方。请对比后选择要保存的内容。".into()],
     theirs: "期间的修改",
     own: "你的修改与当前版本的差异",
@@ -129,6 +130,15 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     by: |name| format!("操作人 {name}"),
 };
 
+const fn no_undo(reason: NoUndo) -> &'static str {
+    match reason {
+        NoUndo::TooLarge => "撤销最多保存 5,000 个 znode、4 MB 数据。如可能还需要，请先导出。",
+        NoUndo::Secret => "该路径被配置为机密，其数据不会被保存。",
+        NoUndo::Unreadable => "ACL 使 Menagerie 无法读取数据或摘要。",
+        NoUndo::Ephemeral => "临时节点无法恢复。",
+    }
+}
+
 pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
     let so = |what: String, so: &str| (what, so.to_owned());
     match obstacle {
@@ -157,6 +167,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             so(format!("集群无法以这种方式创建 {path}。"), "容器节点需要 ZooKeeper 3.5，存活时间需要 extendedTypesEnabled=true。")
         }
         ZnodeObstacle::NotKept => so("此修改无法撤销。".into(), "之前的数据过大、被配置为机密，或已超过 30 天。"),
+        ZnodeObstacle::NoUndo(_) => so("未做任何修改：无法保存撤销所需的数据。".into(), "如要继续，请再次确认。"),
         ZnodeObstacle::NotCompleted => so("此修改无法撤销。".into(), "它已失败，或结果未知。"),
         ZnodeObstacle::Superseded => so(format!("{path} 之后又被修改过。"), "请直接编辑。"),
         ZnodeObstacle::Partly { done, all } => so(

@@ -47,6 +47,8 @@ pub struct Confirmed<'a> {
     /// The znode's name, where somebody else keeps it.
     pub typed: &'a str,
     pub seen: Seen,
+    /// Whether the change is refused if no undo can be kept.
+    pub needs_undo: bool,
 }
 
 /// A change that was made.
@@ -58,6 +60,7 @@ pub struct Changed {
     pub path: ZnodePath,
     /// The znode to show next: this one, or its parent if it is gone.
     pub shown: ZnodePath,
+    pub no_undo: Option<NoUndo>,
 }
 
 impl Services {
@@ -80,7 +83,14 @@ impl Services {
         if let Some(by) = prepared.kept_by.filter(|_| confirmed.typed.trim() != change.path().name().trim()) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
         }
-        let about = Recorded { action: change.deed().action(), reason, path: prepared.leads_to, about: prepared.about, undoes: None };
+        let about = Recorded {
+            action: change.deed().action(),
+            reason,
+            path: prepared.leads_to,
+            about: prepared.about,
+            undoes: None,
+            needs_undo: confirmed.needs_undo,
+        };
         self.write(cx, name, session, prepared.writes, about).await
     }
 
@@ -97,7 +107,12 @@ impl Services {
         writes: Vec<Write>,
         about: Recorded<'_>,
     ) -> Result<Changed> {
-        let undo = self.inverse(&session, &writes).await.map_err(|trouble| trouble.into_error(name, &about.path))?.ok();
+        let undo = match self.inverse(&session, &writes).await.map_err(|trouble| trouble.into_error(name, &about.path))? {
+            Err(reason) if about.needs_undo => return Err(blocked(&about.path, ZnodeObstacle::NoUndo(reason))),
+            undo => undo,
+        };
+        let no_undo = undo.as_ref().err().copied();
+        let undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
         let whole = undo.as_ref().and_then(|undo| undo.to_json(writes.len(), &[]));
         let intent = AuditIntent::new(cx, about.action, self.clock.now()).on(name).because(about.reason).changing(None, Some(about.about));
@@ -123,7 +138,7 @@ impl Services {
             if let Some(undone) = undoes {
                 services.store.znode_change_undone(undone, number).await?;
             }
-            Ok(Changed { number, shown: shown_after(&writes, &path), path })
+            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo })
         };
         self.carried_out(cx, number, act, |_, now| AuditOutcome::done(now)).await
     }
@@ -146,6 +161,7 @@ pub struct Recorded<'a> {
     pub about: Value,
     /// The change that they undo.
     pub undoes: Option<i64>,
+    pub needs_undo: bool,
 }
 
 /// Returns the znode itself, or if the writes deleted it, where they moved it or else its parent.

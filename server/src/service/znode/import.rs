@@ -134,7 +134,7 @@ impl Services {
             return Ok(imported);
         }
         let about = json!({ "znode": first, "created": imported.created, "replaced": imported.replaced });
-        let recorded = Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None };
+        let recorded = Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None, needs_undo: false };
         let changed = self.write(cx, name, session, writes, recorded).await?;
         Ok(Imported { number: Some(changed.number), ..imported })
     }

@@ -95,3 +95,30 @@ async fn undo_on_the_page_leads_to_a_znode_that_exists() {
         assert!(TestPanel::leads_to(&answer).ends_with(&expected.replace('/', "%2F")), "{answer:?}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_says_whether_an_undo_is_kept() {
+    let desk = Desk::new("promise").await;
+    edits(&desk.panel).await;
+    let hidden = "zk.create(root + '/hidden', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])";
+    desk.kazoo(&[hidden, "for n in range(5): zk.create(f'{root}/large/{n}', bytes(900_000), makepath=True)"]).await;
+    desk.done("create", json!({ "path": desk.at("/small") })).await;
+    for (below, reason) in [("/small", Value::Null), ("/hidden", json!("unreadable")), ("/large", json!("too_large"))] {
+        assert_eq!(desk.done("delete?dryRun=true", json!({ "path": desk.at(below) })).await["noUndo"], reason);
+        let page = desk.form("delete", below).await;
+        assert_eq!([page.contains("You can undo this"), !page.contains("be undone.")], [reason.is_null(); 2], "{below}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn change_is_refused_if_the_promised_undo_cannot_be_kept() {
+    let desk = Desk::new("broken-promise").await;
+    edits(&desk.panel).await;
+    desk.done("create", json!({ "path": desk.at("/a") })).await;
+    let page = desk.form("delete", "/a").await;
+    desk.kazoo(&["zk.set_acls(root + '/a', [make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])"]).await;
+    let (status, page) = desk.submit("delete", &page, &[]).await;
+    assert!(status == 409 && page.contains("hides data or digests") && desk.bytes("/a").await.is_some(), "{page}");
+    assert_eq!(desk.submit("delete", &page, &[]).await.0, 303);
+    assert_eq!(desk.bytes("/a").await, None);
+}

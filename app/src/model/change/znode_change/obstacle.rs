@@ -46,6 +46,8 @@ pub enum ZnodeObstacle {
     NotOffered,
     /// What was there before the change was not kept, or has been forgotten.
     NotKept,
+    /// The plan promised an undo, which can't be kept.
+    NoUndo(NoUndo),
     /// The change failed, or its outcome is unknown.
     NotCompleted,
     /// It was undone already, or something else was written since.

@@ -210,7 +210,7 @@ fn with_data(form: ZnodeForm, deed: ZnodeDeed, bytes: Vec<u8>, is_null: bool) ->
 /// Builds the confirmation from the fields `reason`, `confirm` and `czxid` of a request.
 pub fn confirmed<'a>(reason: &'a str, typed: &'a str, czxid: &str) -> Result<Confirmed<'a>> {
     let seen = ZnodeForm { czxid: czxid.to_owned(), ..ZnodeForm::default() }.seen().map_err(invalid)?;
-    Ok(Confirmed { reason, typed, seen })
+    Ok(Confirmed { reason, typed, seen, ..Confirmed::default() })
 }
 
 fn with_below(count: Option<u64>) -> ZnodeForm {

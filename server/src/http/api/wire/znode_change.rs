@@ -1,6 +1,6 @@
 use app::model::{
     page::ZnodeChangePage,
-    znode_change::{self, ZnodeChanged},
+    znode_change::{self, NoUndo, ZnodeChanged},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -9,7 +9,8 @@ use crate::service::znode::Changed;
 
 /// A change that was made, or that was only planned.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null}))]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null}))]
 pub struct ZnodeChangeMade {
     /// Its number in the audit, by which it can be undone; null for a plan.
     #[schema(example = 4711)]
@@ -19,6 +20,8 @@ pub struct ZnodeChangeMade {
     pub path: String,
     /// What stands at and below it; null where nothing does, and once the change is made.
     pub below: Option<ZnodesBelow>,
+    /// Why no undo is kept: `too_large`, `secret`, `unreadable` or `ephemeral`. Null if one is.
+    pub no_undo: Option<&'static str>,
 }
 
 /// A znode with everything below it.
@@ -59,14 +62,14 @@ pub struct ZnodeChangeRow {
 
 impl From<Changed> for ZnodeChangeMade {
     fn from(changed: Changed) -> Self {
-        Self { number: Some(changed.number), path: changed.path.to_string(), below: None }
+        Self { number: Some(changed.number), path: changed.path.to_string(), below: None, no_undo: changed.no_undo.map(NoUndo::key) }
     }
 }
 
 impl ZnodeChangeMade {
     /// What would be changed.
     pub fn planned(page: ZnodeChangePage) -> Self {
-        Self { number: None, path: page.path.to_string(), below: page.below.map(ZnodesBelow::from) }
+        Self { number: None, path: page.path.to_string(), below: page.below.map(ZnodesBelow::from), no_undo: page.no_undo.map(NoUndo::key) }
     }
 }
 

@@ -18,7 +18,10 @@ use crate::{
     context::OpContext,
     error::Result,
     service::Services,
-    zk::{session::Session, znodes::ReadError},
+    zk::{
+        session::Session,
+        znodes::{Found, ReadError, Write},
+    },
 };
 
 /// Paths named of what is below a znode.
@@ -48,10 +51,15 @@ impl Services {
         (path, refused): (&ZnodePath, Option<&AppError>),
     ) -> Result<ZnodeChangePage, Trouble> {
         let stat = session.stat(path).await?;
-        let below = match deed {
-            ZnodeDeed::Create | ZnodeDeed::Write | ZnodeDeed::Quota => None,
-            _ if stat.num_children == 0 => None,
-            _ => Some(below(&prepare::tree(session, path, MOST).await?)),
+        let is_of_tree = stat.num_children > 0 && matches!(deed, ZnodeDeed::Acl | ZnodeDeed::Copy | ZnodeDeed::Move | ZnodeDeed::Delete);
+        let found = match is_of_tree {
+            true => prepare::tree(session, path, MOST).await?,
+            false => vec![Found { path: path.clone(), stat: stat.clone(), data: None }],
+        };
+        let below = is_of_tree.then(|| below(&found));
+        let no_undo = match refused {
+            Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NoUndo(reason), .. }) => Some(*reason),
+            _ => self.inverse(session, &outline(deed, &found)).await?.err(),
         };
         let conflict = match refused {
             Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::Changed { .. }, .. }) if deed == ZnodeDeed::Write => {
@@ -67,11 +75,25 @@ impl Services {
         let changes = !matches!(deed, ZnodeDeed::Create | ZnodeDeed::Copy);
         let kept_by = if ephemeral && changes { Some(Keeper::Session) } else { prepare::operators(path) };
         let (ensemble, path, read_at) = (name.clone(), path.clone(), self.clock.now());
-        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, conflict, read_at })
+        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, conflict, read_at })
     }
 }
 
-fn below(found: &[crate::zk::znodes::Found]) -> Below {
+/// Returns writes that have the same undo as those of the change, whatever is typed into its form.
+fn outline(deed: ZnodeDeed, found: &[Found]) -> Vec<Write> {
+    let each = |write: fn(ZnodePath) -> Write| found.iter().map(|found| write(found.path.clone())).collect::<Vec<_>>();
+    let create = |path| Write::Create { path, data: None, acl: Vec::new(), mode: ZnodeMode::Persistent, ttl_s: None };
+    match deed {
+        ZnodeDeed::Create | ZnodeDeed::Copy => each(create),
+        ZnodeDeed::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),
+        ZnodeDeed::Acl => each(|path| Write::Acl { path, acl: Vec::new(), version: 0, czxid: None }),
+        ZnodeDeed::Move => [each(create), prepare::deletes(found)].concat(),
+        ZnodeDeed::Delete => prepare::deletes(found),
+        ZnodeDeed::Quota => Vec::new(),
+    }
+}
+
+fn below(found: &[Found]) -> Below {
     Below {
         count: found.len() as u64,
         bytes: found.iter().map(|found| u64::from(found.stat.data_length.unsigned_abs())).sum(),

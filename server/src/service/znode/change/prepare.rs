@@ -158,7 +158,7 @@ fn as_seen(path: &ZnodePath, seen_count: u64, seen: Seen, found: &[Found]) -> Re
     if count == seen_count && !has_newer { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Others { count })) }
 }
 
-fn deletes(found: &[Found]) -> Vec<Write> {
+pub fn deletes(found: &[Found]) -> Vec<Write> {
     found
         .iter()
         .rev()
