@@ -7,6 +7,7 @@ pub mod clients;
 pub mod conf;
 pub mod config;
 pub mod four_letter;
+pub mod identity;
 pub mod log;
 pub mod login;
 pub mod mntr;

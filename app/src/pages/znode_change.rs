@@ -72,7 +72,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
         let [what, so] = (w.no_undo)(reason);
         view! { <Note shape=Shape::Warn what so/> }
     });
-    let undoable = page.no_undo.is_none().then(|| view! { <span class="dim">{w.undoable}</span> });
+    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{w.undoable}</span> });
     let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
     let back = routes::znode(&page.ensemble, page.path.as_str()).to_string();
     let takes = page.deed == ZnodeDeed::Delete;

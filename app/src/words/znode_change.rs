@@ -36,6 +36,7 @@ pub struct ZnodeChangeWords {
     pub acl: &'static str,
     pub acl_hint: &'static str,
     pub acl_of_parent: &'static str,
+    pub accept_lockout: &'static str,
     pub to: &'static str,
     pub to_hint: &'static str,
     /// The field of a limit of a quota.

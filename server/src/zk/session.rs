@@ -21,7 +21,7 @@ use tokio::{
 };
 use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 
-use super::null_data::Relay;
+use super::{identity::Identity, null_data::Relay};
 
 /// A session that nobody used for so long is closed.
 const IDLE: Duration = Duration::from_secs(60);
@@ -106,6 +106,7 @@ pub struct Session {
     pub known_as: KnownAs,
     /// The names by which the ensemble knows it.
     pub names: Arc<[String]>,
+    pub identity: Arc<Identity>,
 }
 
 /// The credentials of a session.
@@ -181,7 +182,16 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as
         let connecting = connector.connect(&address);
         match timeout(if host.by_tls { CONNECT + HANDSHAKE } else { CONNECT }, connecting).await {
             Ok(Ok(client)) => {
-                return Ok(Session { client, _relay: relay, pod: host.pod.clone(), reads_many: host.reads_many, known_as, names });
+                let identity = Arc::new(Identity::of(logins));
+                return Ok(Session {
+                    client,
+                    _relay: relay,
+                    pod: host.pod.clone(),
+                    reads_many: host.reads_many,
+                    known_as,
+                    names,
+                    identity,
+                });
             }
             Ok(Err(error)) => last = Some(error),
             Err(_) => last = Some(Error::Timeout),

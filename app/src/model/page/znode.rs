@@ -114,6 +114,8 @@ pub struct ZnodeChangePage {
     pub kept_by: Option<Keeper>,
     /// Why the change could not be undone; `None` if it could.
     pub no_undo: Option<NoUndo>,
+    /// Whether the ACL that was typed may lock Menagerie out.
+    pub locks_out: bool,
     /// What somebody else wrote in the meantime.
     pub conflict: Option<Conflict>,
     /// When this was read.

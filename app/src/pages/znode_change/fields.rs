@@ -61,7 +61,8 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
     };
     let own = match deed {
         ZnodeDeed::Create => {
-            let is_open = wrong.as_ref().is_some_and(|(at, _)| matches!(at, FormField::Mode | FormField::Ttl | FormField::Acl));
+            let is_open =
+                page.locks_out || wrong.as_ref().is_some_and(|(at, _)| matches!(at, FormField::Mode | FormField::Ttl | FormField::Acl));
             let modes = ZnodeMode::ALL.map(|mode| Choice { value: mode.key().into(), label: (w.mode_of)(mode).into() });
             EitherOf6::A(view! {
                 <Field name="name" label=w.name value=form.name.clone() hint=(w.name_hint)(path.as_str()) fault=of(FormField::Name)/>
@@ -98,10 +99,14 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         ZnodeDeed::Delete => EitherOf6::E(below.map(|below| view! { <All deed count=below.count checked=form.below == "yes"/> })),
     };
     let typed = kept_by.map(|_| view! { <Field name="typed" label=(w.typed)(path.name()) value=form.typed.clone()/> });
+    let lockout = page.locks_out.then(|| {
+        view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout == "yes"/><span>{w.accept_lockout}</span></label> }
+    });
     let reason = &words().plan;
     view! {
         {unseen}
         {own}
+        {lockout}
         {typed}
         <Field name="reason" label=reason.reason value=form.reason.clone() hint=reason.reason_hint fault=of(FormField::Reason)/>
     }

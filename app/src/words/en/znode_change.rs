@@ -65,6 +65,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     acl: "ACL",
     acl_hint: "One entry per line: scheme:id:permissions, e.g. sasl:kafka:cdrwa or world:anyone:r.",
     acl_of_parent: "Empty: same as the parent.",
+    accept_lockout: "Save this ACL even if it locks Menagerie out",
     to: "New path",
     to_hint: "Its parent must exist.",
     limit: |limit| match limit {
@@ -174,6 +175,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::HiddenAcl => {
             so(format!("The ACL of {path} can't be read completely."), "Menagerie lacks ADMIN permission there, so digests are hidden.")
         }
+        ZnodeObstacle::LocksOut => so(
+            format!("This ACL may lock Menagerie out of {path}."),
+            "Without READ and ADMIN it can't undo this. Add an entry for one of its credentials, or confirm below.",
+        ),
         ZnodeObstacle::Quota => so(format!("A quota blocks {path}."), "Raise the quota, or delete something first."),
         ZnodeObstacle::HasQuota => {
             so(format!("{path} already has a quota."), "ZooKeeper allows one per branch. Change or remove that one.")

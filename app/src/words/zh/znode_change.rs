@@ -66,6 +66,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     acl: "ACL",
     acl_hint: "每行一条：scheme:id:权限，例如 sasl:kafka:cdrwa 或 world:anyone:r。",
     acl_of_parent: "留空则与父节点相同。",
+    accept_lockout: "即使 Menagerie 因此无法访问，也保存此 ACL",
     to: "新路径",
     to_hint: "其父节点必须存在。",
     limit: |limit| match limit {
@@ -159,6 +160,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::Kept { by: Keeper::Operator } => so(format!("{path} 由 operator 维护。"), "请输入其名称以确认。"),
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper 拒绝了 {path} 的 ACL。"), "请检查服务器是否支持其中的 scheme。"),
         ZnodeObstacle::HiddenAcl => so(format!("无法完整读取 {path} 的 ACL。"), "Menagerie 在该处没有 ADMIN 权限，摘要被隐藏。"),
+        ZnodeObstacle::LocksOut => so(
+            format!("此 ACL 可能使 Menagerie 无法再访问 {path}。"),
+            "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在下方确认。",
+        ),
         ZnodeObstacle::Quota => so(format!("配额不允许修改 {path}。"), "请提高配额，或先删除部分内容。"),
         ZnodeObstacle::HasQuota => so(format!("{path} 已有配额。"), "ZooKeeper 在同一分支上只允许一个配额。请修改或移除它。"),
         ZnodeObstacle::NoQuota => so(format!("{path} 没有配额。"), "请填写限额以设置配额。"),

@@ -1,6 +1,10 @@
 //! Each verb about znodes: ask, then print as wished.
 
-use std::{fs, io::Read, path::Path};
+use std::{
+    fs,
+    io::{IsTerminal, Read},
+    path::Path,
+};
 
 use app::model::quantity::Quantity;
 use base64::{Engine, engine::general_purpose::STANDARD};
@@ -44,6 +48,7 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
         }
         Znodes::Acl { at, entries, version, all } => {
             let version = or_current(remote, at, "aversion", *version).await?;
+            warn_of_lockout(remote, at, entries).await?;
             change(remote, out, at, "acl", json!({ "version": version, "acl": entries, "below": all })).await
         }
         Znodes::Quota { at, znodes, bytes, hard_znodes, hard_bytes } => {
@@ -97,6 +102,24 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
             show(out, &remote.get(&below(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)
         }
     }
+}
+
+/// Asks before an ACL locks Menagerie out. Without a terminal it only warns, so that scripts go on.
+async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result<(), Failure> {
+    let address = below(&at.ensemble, &["znode", "acl"])?;
+    // The plan of a very large tree is refused, although the ACL of its top can be changed.
+    let plan = remote.post(&address, &[("dryRun", "true")], &json!({ "path": at.path, "acl": entries })).await;
+    if !plan.is_ok_and(|plan| plan["locksOut"] == true) {
+        return Ok(());
+    }
+    eprintln!("warning: this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);
+    if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
+        return Ok(());
+    }
+    eprint!("Go on? [y/N] ");
+    let mut answer = String::new();
+    std::io::stdin().read_line(&mut answer).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
+    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked("the ACL was not changed".into())) }
 }
 
 /// The version that was typed, or else that field of the znode's stat.

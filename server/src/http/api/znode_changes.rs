@@ -112,7 +112,7 @@ pub(super) async fn acl(
     Body(body): Body<SetZnodeAcl>,
 ) -> Answer {
     if mode.dry_run {
-        return plan(&services, &cx, &address.into(), ZnodeDeed::Acl, body.path).await;
+        return plan(&services, &cx, &address.into(), ZnodeDeed::Acl, ZnodeForm { acl: body.acl.join("\n"), ..at(body.path) }).await;
     }
     change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
@@ -166,7 +166,7 @@ pub(super) async fn delete(
     Body(body): Body<DeleteZnode>,
 ) -> Answer {
     if mode.dry_run {
-        return plan(&services, &cx, &address.into(), ZnodeDeed::Delete, body.path).await;
+        return plan(&services, &cx, &address.into(), ZnodeDeed::Delete, at(body.path)).await;
     }
     change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
@@ -185,7 +185,7 @@ pub(super) async fn undo(
 
 async fn carry(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, (deed, mode): (ZnodeDeed, Mode), body: CopyZnode) -> Answer {
     if mode.dry_run {
-        return plan(services, cx, name, deed, body.path).await;
+        return plan(services, cx, name, deed, at(body.path)).await;
     }
     change(services, cx, name, body.change(deed)?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
@@ -194,7 +194,11 @@ async fn change(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, c
     Ok(Json(services.change_znode(cx, name, &change, confirmed).await?.into()))
 }
 
-async fn plan(services: &Services, cx: &OpContext, name: &EnsembleName, deed: ZnodeDeed, path: String) -> Answer {
-    let page = services.plan_znode_change(cx, name, (deed, ZnodeForm { path, ..ZnodeForm::default() }), None).await?;
+async fn plan(services: &Services, cx: &OpContext, name: &EnsembleName, deed: ZnodeDeed, form: ZnodeForm) -> Answer {
+    let page = services.plan_znode_change(cx, name, (deed, form), None).await?;
     Ok(Json(ZnodeChangeMade::planned(page)))
+}
+
+fn at(path: String) -> ZnodeForm {
+    ZnodeForm { path, ..ZnodeForm::default() }
 }

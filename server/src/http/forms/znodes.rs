@@ -55,8 +55,13 @@ pub async fn change_znode(
     };
     let changed = async {
         let change = form.change(deed, file).map_err(invalid)?;
-        let confirmed =
-            Confirmed { reason: &form.reason, typed: &form.typed, seen: form.seen().map_err(invalid)?, needs_undo: form.undoable == "yes" };
+        let confirmed = Confirmed {
+            reason: &form.reason,
+            typed: &form.typed,
+            seen: form.seen().map_err(invalid)?,
+            needs_undo: form.undoable == "yes",
+            refuses_lockout: form.lockout != "yes",
+        };
         state.services.change_znode(&cx, &name, &change, confirmed).await
     };
     match changed.await {

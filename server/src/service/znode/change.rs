@@ -20,7 +20,7 @@ use app::{
         EnsembleName,
         audit::AuditAction,
         create::{Field, FieldFault},
-        znode::ZnodePath,
+        znode::{Acl, ZnodePath},
         znode_change::{NoUndo, Seen, ZnodeChange, ZnodeMode, ZnodeObstacle},
     },
 };
@@ -49,6 +49,8 @@ pub struct Confirmed<'a> {
     pub seen: Seen,
     /// Whether the change is refused if no undo can be kept.
     pub needs_undo: bool,
+    /// Whether an ACL that may lock Menagerie out is refused.
+    pub refuses_lockout: bool,
 }
 
 /// A change that was made.
@@ -83,6 +85,13 @@ impl Services {
         if let Some(by) = prepared.kept_by.filter(|_| confirmed.typed.trim() != change.path().name().trim()) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
         }
+        if confirmed.refuses_lockout
+            && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })
+            && let Some(Write::Acl { acl, .. } | Write::Create { acl, .. }) = prepared.writes.first()
+            && self.locks_out(name, &session, acl)
+        {
+            return Err(blocked(change.path(), ZnodeObstacle::LocksOut));
+        }
         let about = Recorded {
             action: change.deed().action(),
             reason,
@@ -92,6 +101,12 @@ impl Services {
             needs_undo: confirmed.needs_undo,
         };
         self.write(cx, name, session, prepared.writes, about).await
+    }
+
+    /// Whether an ACL may leave the session without READ or ADMIN.
+    pub(super) fn locks_out(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
+        let are_acls_skipped = self.present.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
+        !are_acls_skipped && session.identity.is_locked_out(acl)
     }
 
     pub(super) async fn session_of(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {

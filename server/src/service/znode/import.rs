@@ -4,9 +4,10 @@ use app::model::{
     EnsembleName, Verb, Zxid,
     access::Rights,
     audit::AuditAction,
+    create::{Field, FieldFault},
     page::ImportPage,
     znode::{Acl, ZnodePath},
-    znode_change::{ZnodeDeed, ZnodeMode, ZnodeObstacle},
+    znode_change::{ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
 };
 use serde_json::json;
 
@@ -14,7 +15,7 @@ use std::sync::Arc;
 
 use super::{
     Trouble,
-    change::{Recorded, blocked, is_kept_from, is_of_clients},
+    change::{Recorded, blocked, invalid, is_kept_from, is_of_clients},
     piece::Record,
     route::{OF_BACKUPS, everywhere},
 };
@@ -113,6 +114,10 @@ impl Services {
             match there {
                 There::Same => imported.same += 1,
                 There::Missing if record.acl.iter().any(Acl::is_masked) => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
+                // An export may have such entries, left over from a mistake. A file in which one is the only way in has a typed password.
+                There::Missing if record.acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, &session, &record.acl) => {
+                    return Err(invalid((Field::Acl, FieldFault::Znode(ZnodeFault::NotADigest))));
+                }
                 There::Missing => {
                     imported.created += 1;
                     let Record { path, data, acl, .. } = record;

@@ -26,3 +26,21 @@ async fn password_in_place_of_a_digest_is_refused() {
     assert!(refused.contains("takes a hash") && !refused.contains("example-password"), "{refused}");
     assert_eq!(desk.bytes("").await.unwrap(), b"root");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn lockout_is_saved_only_after_a_warning() {
+    let desk = Desk::new("lockout").await;
+    edits(&desk.panel).await;
+    desk.done("create", json!({ "path": desk.at("/a") })).await;
+    let closed = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";
+    for (acl, expected) in [(closed, true), ("world:anyone:r", true), ("world:anyone:ra", false)] {
+        assert_eq!(desk.done("acl?dryRun=true", json!({ "path": desk.at("/a"), "acl": [acl] })).await["locksOut"], expected, "{acl}");
+    }
+    let (status, page) = desk.submit("acl", &desk.form("acl", "/a").await, &[("acl", closed)]).await;
+    assert!(status == 409 && page.contains("may lock Menagerie out") && desk.bytes("/a").await.is_some(), "{page}");
+    assert_eq!(desk.submit("acl", &page, &[("acl", closed), ("lockout", "yes")]).await.0, 303);
+    assert_eq!(desk.bytes("/a").await, None);
+
+    let typed = json!({ "znodes": [{ "path": desk.at("/b"), "acl": ["digest:app:example-password:cdrwa"] }] });
+    assert!(desk.refused("import", typed).await.contains("takes a hash"));
+}

@@ -96,6 +96,8 @@ pub struct ZnodeForm {
     pub below: String,
     /// How many znodes were seen there.
     pub count: String,
+    /// `yes` if an ACL may lock Menagerie out.
+    pub lockout: String,
     /// `yes` if the page promised an undo.
     pub undoable: String,
     /// The name, where somebody else keeps the znode.

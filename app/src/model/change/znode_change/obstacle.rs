@@ -34,6 +34,8 @@ pub enum ZnodeObstacle {
     BadAcl,
     /// The servers hide a part of the ACL, which cannot be copied.
     HiddenAcl,
+    /// The ACL may leave Menagerie without READ or ADMIN, and that was not confirmed.
+    LocksOut,
     /// A quota does not let it grow.
     Quota,
     /// It has a quota, and ZooKeeper counts by one alone on the way down from the root.

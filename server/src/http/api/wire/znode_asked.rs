@@ -82,7 +82,7 @@ pub struct SetZnodeAcl {
     #[schema(example = 0)]
     version: i32,
     /// Entries like `sasl:kafka:cdrwa`.
-    acl: Vec<String>,
+    pub acl: Vec<String>,
     /// How many znodes stand at and below it, where all of them get the ACL: `count` of a dry run.
     #[schema(nullable = false)]
     below: Option<u64>,

@@ -10,7 +10,7 @@ use crate::service::znode::Changed;
 /// A change that was made, or that was only planned.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null}))]
+#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false}))]
 pub struct ZnodeChangeMade {
     /// Its number in the audit, by which it can be undone; null for a plan.
     #[schema(example = 4711)]
@@ -22,6 +22,8 @@ pub struct ZnodeChangeMade {
     pub below: Option<ZnodesBelow>,
     /// Why no undo is kept: `too_large`, `secret`, `unreadable` or `ephemeral`. Null if one is.
     pub no_undo: Option<&'static str>,
+    /// In the dry run of an ACL: whether it may leave Menagerie without READ or ADMIN, and so unable to undo it.
+    pub locks_out: bool,
 }
 
 /// A znode with everything below it.
@@ -62,14 +64,26 @@ pub struct ZnodeChangeRow {
 
 impl From<Changed> for ZnodeChangeMade {
     fn from(changed: Changed) -> Self {
-        Self { number: Some(changed.number), path: changed.path.to_string(), below: None, no_undo: changed.no_undo.map(NoUndo::key) }
+        Self {
+            number: Some(changed.number),
+            path: changed.path.to_string(),
+            below: None,
+            no_undo: changed.no_undo.map(NoUndo::key),
+            locks_out: false,
+        }
     }
 }
 
 impl ZnodeChangeMade {
     /// What would be changed.
     pub fn planned(page: ZnodeChangePage) -> Self {
-        Self { number: None, path: page.path.to_string(), below: page.below.map(ZnodesBelow::from), no_undo: page.no_undo.map(NoUndo::key) }
+        Self {
+            number: None,
+            path: page.path.to_string(),
+            below: page.below.map(ZnodesBelow::from),
+            no_undo: page.no_undo.map(NoUndo::key),
+            locks_out: page.locks_out,
+        }
     }
 }
 

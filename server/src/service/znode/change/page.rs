@@ -6,7 +6,7 @@ use app::{
         EnsembleName,
         page::ZnodeChangePage,
         znode::{Acl, Stat, ZnodePath},
-        znode_change::{Below, Conflict, Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle},
+        znode_change::{Below, Conflict, Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle, parse_acl},
     },
 };
 
@@ -61,6 +61,7 @@ impl Services {
             Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NoUndo(reason), .. }) => Some(*reason),
             _ => self.inverse(session, &outline(deed, &found)).await?.err(),
         };
+        let locks_out = self.typed_acl_locks_out(name, session, path, &form.acl).await;
         let conflict = match refused {
             Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::Changed { .. }, .. }) if deed == ZnodeDeed::Write => {
                 conflict(session, path, &mut form).await?
@@ -75,7 +76,14 @@ impl Services {
         let changes = !matches!(deed, ZnodeDeed::Create | ZnodeDeed::Copy);
         let kept_by = if ephemeral && changes { Some(Keeper::Session) } else { prepare::operators(path) };
         let (ensemble, path, read_at) = (name.clone(), path.clone(), self.clock.now());
-        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, conflict, read_at })
+        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, locks_out, conflict, read_at })
+    }
+
+    /// An ACL that can't be used counts as harmless: it is refused for that.
+    async fn typed_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
+        let Some(typed) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
+        let current = session.acl(path).await.unwrap_or_default();
+        prepare::unmasked(path, &typed, current).is_ok_and(|acl| self.locks_out(name, session, &acl))
     }
 }
 

@@ -6,19 +6,20 @@ mod quota;
 mod tree;
 
 use app::model::{
-    znode::{Stat, ZnodePath},
+    znode::{Acl, Stat, ZnodePath},
     znode_change::{Keeper, Seen, ZnodeChange, ZnodeObstacle},
 };
 use serde_json::{Value, json};
 
-use self::{
-    acl::{unmasked, whole},
-    keeper::is_reserved,
-    tree::{copied, creates, is_ephemeral},
-};
 pub use self::{
+    acl::unmasked,
     keeper::{is_kept_from, is_of_clients, operators},
     tree::tree,
+};
+use self::{
+    acl::whole,
+    keeper::is_reserved,
+    tree::{copied, creates, is_ephemeral},
 };
 use super::{MOST, Trouble, answers};
 use crate::zk::{
@@ -47,6 +48,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
             let acl = match acl {
+                Some(acl) if acl.iter().any(Acl::is_masked) => unmasked(path, acl, session.acl(&parent).await?)?,
                 Some(acl) => acl.clone(),
                 None => match session.acl(&parent).await {
                     Err(ReadError::NoNode) => return Err(Trouble::blocked(path, ZnodeObstacle::NoParent)),

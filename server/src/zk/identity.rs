@@ -1,0 +1,79 @@
+//! What an ACL permits a session, judged without asking a server.
+
+use app::model::{
+    access::{Credential, Scheme},
+    znode::Acl,
+};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use secrecy::{ExposeSecret, SecretString};
+use sha1::{Digest, Sha1};
+
+/// The IDs under which an ensemble knows a session.
+#[derive(Default)]
+pub struct Identity {
+    is_super_user: bool,
+    ids: Vec<(&'static str, String)>,
+}
+
+impl Identity {
+    pub(super) fn of(logins: &[(Credential, SecretString)]) -> Self {
+        let id = |(credential, password): &(Credential, SecretString)| {
+            let user = &credential.user;
+            match credential.scheme {
+                Scheme::Digest | Scheme::Super => {
+                    let hash = Sha1::digest(format!("{user}:{}", password.expose_secret()));
+                    ("digest", format!("{user}:{}", STANDARD.encode(hash)))
+                }
+                Scheme::Sasl => ("sasl", user.clone()),
+                Scheme::Tls => ("x509", user.clone()),
+            }
+        };
+        let is_super_user = logins.iter().any(|(credential, _)| credential.scheme == Scheme::Super);
+        Self { is_super_user, ids: logins.iter().map(id).collect() }
+    }
+
+    /// Whether the ACL surely gives the session a permission. `ip` entries don't count: the address that members see is unknown.
+    pub fn is_granted(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
+        let matches = |entry: &Acl| match entry.scheme.as_str() {
+            "world" => true,
+            "auth" => !self.ids.is_empty(),
+            scheme => self.ids.iter().any(|(own_scheme, id)| *own_scheme == scheme && *id == entry.id),
+        };
+        self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
+    }
+
+    /// Whether the session could no longer read a znode with this ACL, or no longer change the ACL back.
+    pub fn is_locked_out(&self, acl: &[Acl]) -> bool {
+        !self.is_granted(acl, |entry| entry.read) || !self.is_granted(acl, |entry| entry.admin)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use app::model::{
+        Verb,
+        access::{CredentialId, Scope},
+        znode_change::parse_acl,
+    };
+
+    use super::*;
+
+    #[test]
+    fn session_is_locked_out_without_read_and_admin() {
+        let id = CredentialId(String::new());
+        let credential = Credential { id, scope: Scope::Everything, scheme: Scheme::Digest, user: "super".into(), verb: Verb::Admin };
+        let signed_in = Identity::of(&[(credential, "test".into())]);
+        // The hash is that of `super:test` in ZooKeeper's own tests.
+        for (acl, expected) in [
+            ("world:anyone:ra", [false, false]),
+            ("world:anyone:cdrw", [true, true]),
+            ("world:anyone:r digest:super:D/InIHSb7yEEbrWz8b9l71RjZJU=:a", [true, false]),
+            ("digest:super:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa", [true, true]),
+            ("auth::cdrwa", [true, false]),
+            ("sasl:super:cdrwa", [true, true]),
+        ] {
+            let acl = parse_acl(acl).unwrap();
+            assert_eq!([Identity::default().is_locked_out(&acl), signed_in.is_locked_out(&acl)], expected, "{acl:?}");
+        }
+    }
+}
