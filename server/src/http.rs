@@ -45,8 +45,10 @@ const BODY_LIMIT: usize = 64 * 1024;
 /// An archive with the fields around it; between pages it travels as text.
 const UPLOAD_LIMIT: usize = UPLOAD + UPLOAD / 2;
 
-/// What a znode may hold, as a browser or a program writes it, beside what it held before.
-pub(crate) const ZNODE_LIMIT: usize = 3 * MOST_BYTES;
+/// The data of the largest znode as base64, with the fields around it.
+pub(crate) const ZNODE_LIMIT: usize = MOST_BYTES + MOST_BYTES / 2;
+/// Requests about znodes without one large piece of data: typed text, or many records. Parsed, they take many times their size.
+pub(crate) const ZNODE_FIELDS_LIMIT: usize = 3_000_000;
 
 /// How long the body of a request to an address may be.
 pub(crate) fn body_limit(path: &str) -> usize {
@@ -81,7 +83,10 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))
         .route("/ensembles/{cluster}/{namespace}/{name}/package", post(packages::update))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(forms::change_znode).layer(of_znodes))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/import", post(forms::import_znodes).layer(of_znodes))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
+            post(forms::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
+        )
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(forms::carry_znodes))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(forms::undo_znode_change))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))

@@ -14,6 +14,7 @@ pub mod mntr;
 mod null_data;
 pub mod reconfig;
 pub(crate) mod refusal;
+pub mod request_limit;
 pub mod session;
 pub mod srvr;
 pub mod tls;

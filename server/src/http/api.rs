@@ -19,6 +19,7 @@ mod extract;
 mod findings;
 mod group_rules;
 mod idempotency;
+mod large_body;
 mod logs;
 mod manifest;
 mod mode;
@@ -168,6 +169,7 @@ fn addresses() -> OpenApiRouter<AppState> {
         .routes(routes!(znode_changes::delete))
         .routes(routes!(znode_changes::undo))
         .routes(routes!(znode_records::import))
+        .layer(from_fn(large_body::check))
         .layer(DefaultBodyLimit::max(ZNODE_LIMIT));
     OpenApiRouter::with_openapi(document::head()).nest(ROOT, reads.merge(writes).merge(alerts).merge(znodes))
 }

@@ -17,6 +17,7 @@ mod queue;
 mod route;
 mod search;
 mod shown;
+mod size;
 mod trouble;
 mod usage;
 mod view;
@@ -29,6 +30,7 @@ use app::{
         EnsembleName, Verb,
         page::{Held, ZnodePage},
         znode::{Acl, DataView, Stat, ZnodePath, ZnodeQuery},
+        znode_change::MOST_BYTES,
     },
 };
 
@@ -51,9 +53,6 @@ use crate::{
         znodes::{ReadError, Told},
     },
 };
-
-/// Data of more bytes is not read at all. ZooKeeper's own limit is 1 MiB unless somebody raised it.
-const LONGEST_DATA: i32 = 8 * 1024 * 1024;
 
 /// Of a path with more levels the znode itself is asked for before them: each level is asked for by its whole path.
 const DEEP: usize = 32;
@@ -185,7 +184,7 @@ fn parse(path: &str) -> Result<ZnodePath> {
 }
 
 async fn data(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQuery) -> Result<Option<DataView>, ReadError> {
-    if stat.data_length > LONGEST_DATA {
+    if stat.data_length.unsigned_abs() as usize > MOST_BYTES {
         return Ok(Some(view::untold(stat.data_length.unsigned_abs().into())));
     }
     let Some((data, _)) = allowed(session.data_and_stat(path)).await? else { return Ok(None) };

@@ -21,7 +21,7 @@ use tokio::{
 };
 use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 
-use super::{identity::Identity, null_data::Relay};
+use super::{identity::Identity, null_data::Relay, request_limit::RequestLimit};
 
 /// A session that nobody used for so long is closed.
 const IDLE: Duration = Duration::from_secs(60);
@@ -107,6 +107,7 @@ pub struct Session {
     /// The names by which the ensemble knows it.
     pub names: Arc<[String]>,
     pub identity: Arc<Identity>,
+    pub request_limit: Arc<RequestLimit>,
 }
 
 /// The credentials of a session.
@@ -191,6 +192,7 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as
                     known_as,
                     names,
                     identity,
+                    request_limit: Arc::default(),
                 });
             }
             Ok(Err(error)) => last = Some(error),

@@ -59,6 +59,7 @@ mod zk_writes;
 mod zk_znodes;
 mod znode_changes;
 mod znode_sessions;
+mod znode_sizes;
 mod znode_trees;
 mod znode_usage;
 

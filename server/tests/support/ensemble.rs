@@ -40,6 +40,8 @@ pub struct Shape {
     pub zoo_cfg: &'static str,
     /// The servers' `jaas.conf`.
     pub jaas: &'static str,
+    /// The servers' `jute.maxbuffer`.
+    pub max_buffer: Option<u32>,
     /// The port for clients with TLS; where that is 2181, there is none without.
     pub secure_port: Option<u16>,
     /// More files beside `zoo.cfg`.
@@ -117,6 +119,10 @@ impl TestEnsemble {
         }
         if !shape.jaas.is_empty() {
             let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});
+            pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
+        }
+        if let Some(bytes) = shape.max_buffer {
+            let flags = json!({"name": "SERVER_JVMFLAGS", "value": format!("-Djute.maxbuffer={bytes}")});
             pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
         }
         if shape.ends_after_s > 0 {

@@ -21,8 +21,8 @@ pub use quota::{Quota, QuotaLimit, QuotaLimits};
 use super::access::Verb;
 use crate::model::znode::{Acl, ZnodePath};
 
-/// Bytes that a znode may hold here: ZooKeeper's own limit for a whole request is 1,048,575 unless somebody raised it.
-pub const MOST_BYTES: usize = 1_000_000;
+/// The most data that Menagerie shows or writes as one znode. The ensemble's `jute.maxbuffer` is usually lower.
+pub const MOST_BYTES: usize = 8 << 20;
 
 /// A change that is asked for. Where it is about everything below a znode, it names how many znodes were seen there.
 #[derive(Clone, Debug, PartialEq, Eq)]

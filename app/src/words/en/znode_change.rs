@@ -58,7 +58,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         Written::Null => "Text, or null if empty",
         Written::Hex => "Hex",
     },
-    most: |most| format!("At most {}.", bytes(most)),
+    most: |most| format!("As much as the ensemble's jute.maxbuffer allows, by default 1 MB. At most {}.", bytes(most)),
     file: "Or upload a file",
     file_hint: "Replaces the text above.",
     file_only: |all| format!("{} is too much to edit here. Upload a file to replace it.", bytes(all)),
@@ -219,6 +219,7 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::NotADigest => "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. To compute it: printf %s USER:PASSWORD | openssl sha1 -binary | base64".into(),
         ZnodeFault::Line { line, fault: None } => format!("Line {line} is not an exported znode."),
         ZnodeFault::Line { line, fault: Some(why) } => format!("Line {line}: {}", fault(why)),
+        ZnodeFault::AboveMaxBuffer { path, bytes: all } => format!("{path} has {}, more than the ensemble's jute.maxbuffer allows. Raise that on all members and clients.", bytes(*all)),
         ZnodeFault::TooLong { bytes: all, most } => format!("{} is too large. The limit is {}.", bytes(*all), bytes(*most)),
     }
 }

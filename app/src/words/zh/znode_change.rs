@@ -59,7 +59,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         Written::Null => "文本，留空则为 null",
         Written::Hex => "十六进制",
     },
-    most: |most| format!("最多 {}。", bytes(most)),
+    most: |most| format!("受集群的 jute.maxbuffer 限制，默认 1 MB。最多 {}。", bytes(most)),
     file: "或上传文件",
     file_hint: "将取代上面的文本。",
     file_only: |all| format!("数据为 {}，无法在此编辑。请上传文件替换。", bytes(all)),
@@ -196,6 +196,9 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         }
         ZnodeFault::Line { line, fault: None } => format!("第 {line} 行不是导出的 znode。"),
         ZnodeFault::Line { line, fault: Some(why) } => format!("第 {line} 行：{}", fault(why)),
+        ZnodeFault::AboveMaxBuffer { path, bytes: all } => {
+            format!("{path} 有 {}，超过了集群的 jute.maxbuffer。请在所有成员和客户端上调高该值。", bytes(*all))
+        }
         ZnodeFault::TooLong { bytes: all, most } => format!("{} 过大。上限为 {}。", bytes(*all), bytes(*most)),
     }
 }

@@ -1,6 +1,7 @@
 //! Znodes on their way in, sent in pieces. What is there already is skipped, so an import that broke off is simply done again.
 
-use app::model::znode::ZnodePath;
+use app::model::{znode::ZnodePath, znode_change::MOST_BYTES};
+use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
 use super::{
@@ -41,7 +42,16 @@ impl<'a> Import<'a> {
             let outside = || Failure::Usage(format!("--under: {own} is not below {root}, the first znode"));
             znode["path"] = own.moved(root, under).ok_or_else(outside)?.as_str().into();
         }
+        // Escapes can double the size of text, and base64 only adds a third.
+        if let Some(text) = znode["text"].as_str().filter(|text| text.len() > PIECE_BYTES) {
+            znode["base64"] = STANDARD.encode(text).into();
+            znode["text"].take();
+        }
         let bytes = znode.to_string().len();
+        if bytes > MOST_BYTES / 3 * 4 + PIECE_BYTES / 2 {
+            let path = znode["path"].as_str().unwrap_or_default();
+            return Err(Failure::Usage(format!("{path} has more than {MOST_BYTES} bytes, the most that can be imported as one znode")));
+        }
         if self.piece.len() >= PIECE || self.bytes + bytes > PIECE_BYTES {
             self.send().await?;
         }

@@ -15,7 +15,7 @@ use app::{
 use axum::{
     Extension, Form,
     body::Body,
-    extract::{FromRequest, Path, Request, State},
+    extract::{DefaultBodyLimit, FromRequest, Path, Request, State},
     http::{Method, header},
     response::{IntoResponse, Redirect, Response},
 };
@@ -25,7 +25,7 @@ use crate::{
     context::OpContext,
     error::Result,
     http::{
-        AppState, multipart,
+        AppState, ZNODE_FIELDS_LIMIT, multipart,
         problem::{self, problem},
         ui,
     },
@@ -114,14 +114,19 @@ fn to(name: &EnsembleName, path: &ZnodePath) -> Response {
 }
 
 /// The fields of a form, and the file where one was chosen.
-async fn read(request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
+async fn read(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
     // Without a file a plain form does.
     if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
+        DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
         let form = Form::<ZnodeForm>::from_request(request, &()).await;
         return form.map(|Form(form)| (form, None)).map_err(|error| multipart::refused(error.status().as_u16()).because(error));
     }
     let (mut pairs, mut file) = (serde_json::Map::new(), None);
-    for multipart::Part { name, has_file_name, bytes } in multipart::parts(request).await? {
+    let parts = multipart::parts(request).await?;
+    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
+        return Err(multipart::refused(413));
+    }
+    for multipart::Part { name, has_file_name, bytes } in parts {
         if name != "file" {
             let text = str::from_utf8(&bytes).map_err(|error| multipart::refused(400).because(error))?;
             pairs.insert(name, text.into());

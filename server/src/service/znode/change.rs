@@ -122,6 +122,7 @@ impl Services {
         writes: Vec<Write>,
         about: Recorded<'_>,
     ) -> Result<Changed> {
+        self.check_sizes(name, &session, &writes).await.map_err(|trouble| trouble.into_error(name, &about.path))?;
         let undo = match self.inverse(&session, &writes).await.map_err(|trouble| trouble.into_error(name, &about.path))? {
             Err(reason) if about.needs_undo => return Err(blocked(&about.path, ZnodeObstacle::NoUndo(reason))),
             undo => undo,

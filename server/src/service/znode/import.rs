@@ -136,6 +136,7 @@ impl Services {
             }
         }
         if dry_run || writes.is_empty() {
+            self.check_sizes(name, &session, &writes).await.map_err(|trouble| trouble.into_error(name, &first))?;
             return Ok(imported);
         }
         let about = json!({ "znode": first, "created": imported.created, "replaced": imported.replaced });

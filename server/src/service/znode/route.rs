@@ -17,7 +17,7 @@ use crate::{
     context::OpContext,
     service::Services,
     store::Sealed,
-    zk::session::{Host, Hosts, NoSession, Opening, Session},
+    zk::session::{Host, Hosts, NoSession, Opening, Session, Sessions},
 };
 
 /// Roles that have every credential between them.
@@ -47,13 +47,23 @@ impl Services {
             let narrowest = own.iter().copied().rfind(is_such).map(|sealed| &sealed.credential.id);
             own.retain(|sealed| !is_such(sealed) || Some(&sealed.credential.id) == narrowest);
         }
+        self.session_with(&self.browsing.sessions, name, own).await
+    }
+
+    /// Opens another session with the same credentials, which lasts as long as `sessions`.
+    pub(super) async fn spare_session(&self, sessions: &Sessions, name: &EnsembleName, like: &Session) -> Result<Session, NoSession> {
+        let known = self.credentials.known();
+        self.session_with(sessions, name, known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id)).collect()).await
+    }
+
+    async fn session_with(&self, sessions: &Sessions, name: &EnsembleName, mut own: Vec<&Sealed>) -> Result<Session, NoSession> {
         let by_tls = self.by_tls(name, &own);
         if !by_tls.is_used() {
             own.retain(|sealed| sealed.credential.scheme != Scheme::Tls);
         }
         let known_as = own.iter().map(|sealed| sealed.credential.id.clone()).collect();
         let open = async || Opening { hosts: self.hosts(name, &by_tls).await, logins: self.logins(name, &own).await };
-        self.browsing.sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
+        sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
     }
 
     /// Those of somebody's credentials that an AdminServer takes.

@@ -1,6 +1,11 @@
 use app::{
     error::AppError,
-    model::{EnsembleName, znode::ZnodePath, znode_change::ZnodeObstacle},
+    model::{
+        EnsembleName,
+        create::{Field, FieldFault},
+        znode::ZnodePath,
+        znode_change::{ZnodeFault, ZnodeObstacle},
+    },
 };
 
 use crate::{
@@ -19,6 +24,8 @@ pub enum Trouble {
     Denied(ZnodePath),
     #[error("the znode cannot be changed so")]
     Blocked(ZnodePath, ZnodeObstacle),
+    #[error("writing {path} takes {bytes} bytes, more than the ensemble's jute.maxbuffer allows")]
+    TooLarge { path: ZnodePath, bytes: u64 },
 }
 
 impl Trouble {
@@ -30,6 +37,10 @@ impl Trouble {
         let kind = match &self {
             Trouble::Session(refused) if let Some(fault) = refused.tls() => AppError::EnsembleTls { name: name.clone(), fault },
             Trouble::Blocked(path, obstacle) => AppError::ZnodeBlocked { path: path.clone(), obstacle: *obstacle },
+            Trouble::TooLarge { path, bytes } => {
+                let fault = FieldFault::Znode(ZnodeFault::AboveMaxBuffer { path: path.clone(), bytes: *bytes });
+                return Error::new(AppError::Invalid { field: Field::Data, fault }, self.to_string());
+            }
             Trouble::Denied(path) => AppError::ZnodeDenied { path: path.clone() },
             Trouble::Session(refused) if refused.is_refusal() => AppError::EnsembleRefuses { name: name.clone() },
             Trouble::Session(_) | Trouble::Read(ReadError::Lost(_)) => AppError::EnsembleSilent { name: name.clone() },

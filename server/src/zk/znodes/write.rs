@@ -18,11 +18,12 @@ use crate::zk::{null_data::to_wire, session::Session};
 
 /// The time for one transaction.
 const LIMIT: Duration = Duration::from_secs(15);
-/// A server refuses a request above 1 MiB.
+/// Limits of a transaction, also if the ensemble takes more.
 const MOST_BYTES: usize = 900_000;
 const MOST_WRITES: usize = 1_000;
-/// What a write takes beside its path and data.
-const AROUND: usize = 100;
+/// What each write of a transaction takes beyond a request of its own, and what the transaction itself takes.
+const PER_WRITE_BYTES: usize = 1;
+const PER_TRANSACTION_BYTES: usize = 17;
 
 /// One write. Each names the version that it expects, so that it never takes away what nobody has seen.
 ///
@@ -81,10 +82,24 @@ impl Write {
         }
     }
 
-    /// The bytes that it carries.
+    /// The size of its request, as a server counts it against `jute.maxbuffer`.
     pub fn bytes(&self) -> usize {
-        let data = if let Write::Create { data, .. } | Write::Set { data, .. } = self { data.as_ref().map_or(0, Vec::len) } else { 0 };
-        data + self.path().as_str().len() + AROUND
+        // Each string and list has a length of 4 bytes, and each ACL entry its permissions.
+        let of_data = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
+        let of_acl = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
+        let body = match self {
+            Write::Create { data, acl, ttl_s, .. } => of_data(data) + of_acl(acl) + ttl_s.map_or(0, |_| 8),
+            Write::Set { data, .. } => of_data(data),
+            Write::Acl { acl, .. } => of_acl(acl),
+            Write::Delete { .. } => 0,
+        };
+        // The header, the path, and the version or the flags.
+        8 + 4 + self.path().as_str().len() + body + 4
+    }
+
+    /// The size of the largest transaction that these writes should be sent in.
+    pub fn transaction_bytes(writes: &[Write]) -> usize {
+        MOST_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
     }
 }
 
@@ -118,7 +133,7 @@ impl Session {
     /// A recreated znode fails with [`Error::BadVersion`].
     pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
         let mut done = 0;
-        for part in parts(writes) {
+        for part in parts(writes, self.request_limit.accepted_bytes()) {
             let failed = |sent: usize, (index, cause): (usize, Error)| WriteError { path: part[index].path().clone(), done, sent, cause };
             let checked = timeout(LIMIT, check_identities(&self.client, part)).await.unwrap_or(Err((0, Error::Timeout)));
             checked.map_err(|failure| failed(0, failure))?;
@@ -224,17 +239,18 @@ fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -
 }
 
 /// Writes as they are sent. ZooKeeper takes no ACL into a transaction.
-fn parts(writes: &[Write]) -> Vec<&[Write]> {
+fn parts(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
+    let most_bytes = accepted_bytes.min(MOST_BYTES) - PER_TRANSACTION_BYTES;
     let (mut parts, mut from, mut bytes) = (Vec::new(), 0, 0);
     let is_acl = |write: &Write| matches!(write, Write::Acl { .. });
     for (index, write) in writes.iter().enumerate() {
-        let is_full = bytes + write.bytes() > MOST_BYTES || index - from == MOST_WRITES;
+        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > most_bytes || index - from == MOST_WRITES;
         let stands_apart = is_acl(write) || index > from && is_acl(&writes[index - 1]);
         if index > from && (is_full || stands_apart) {
             parts.push(from);
             (from, bytes) = (index, 0);
         }
-        bytes += write.bytes();
+        bytes += write.bytes() + PER_WRITE_BYTES;
     }
     parts.push(from);
     let ends = parts.iter().copied().skip(1).chain(once(writes.len()));

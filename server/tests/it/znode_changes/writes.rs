@@ -108,7 +108,7 @@ async fn znodes_are_created_in_every_mode_and_what_is_wrong_names_its_field() {
         ("create", json!({ "path": "relative" }), "path"),
         ("create", json!({ "path": desk.at("/x"), "mode": "ephemeral" }), "mode"),
         ("create", json!({ "path": desk.at("/x"), "base64": "?" }), "data"),
-        ("create", json!({ "path": desk.at("/x"), "text": "x".repeat(1_000_001) }), "data"),
+        ("create", json!({ "path": desk.at("/x"), "text": "x".repeat(1_048_576) }), "data"),
         ("acl", json!({ "path": desk.root, "version": 0, "acl": ["anyone"] }), "acl"),
         ("copy", json!({ "path": desk.root, "to": "/a//b" }), "to"),
     ] {

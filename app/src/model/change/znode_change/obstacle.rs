@@ -1,6 +1,6 @@
 use serde::{Deserialize, Serialize};
 
-use crate::model::znode::PathFault;
+use crate::model::znode::{PathFault, ZnodePath};
 
 /// Why a znode cannot be changed as it was asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -90,6 +90,8 @@ pub enum ZnodeFault {
     Line { line: u32, fault: Option<Box<ZnodeFault>> },
     /// More bytes than a znode may hold.
     TooLong { bytes: u64, most: u64 },
+    /// A write of so many bytes, which the ensemble doesn't take.
+    AboveMaxBuffer { path: ZnodePath, bytes: u64 },
 }
 
 impl ZnodeFault {

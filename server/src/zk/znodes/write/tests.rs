@@ -5,7 +5,7 @@ fn path(n: usize) -> ZnodePath {
 }
 
 fn sizes(writes: &[Write]) -> Vec<usize> {
-    parts(writes).iter().map(|part| part.len()).collect()
+    parts(writes, usize::MAX).iter().map(|part| part.len()).collect()
 }
 
 #[test]
