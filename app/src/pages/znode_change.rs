@@ -75,7 +75,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
     let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{w.undoable}</span> });
     let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
     let back = routes::znode(&page.ensemble, page.path.as_str()).to_string();
-    let takes = page.deed == ZnodeDeed::Delete;
+    let takes = matches!(page.deed, ZnodeDeed::Delete | ZnodeDeed::Clear);
     view! {
         {refused}
         {conflict}

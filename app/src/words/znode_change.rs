@@ -43,6 +43,10 @@ pub struct ZnodeChangeWords {
     pub limit: fn(QuotaLimit) -> &'static str,
     pub limit_hint: fn(QuotaLimit) -> &'static str,
     pub no_limits: &'static str,
+    /// The number of children.
+    pub to_clear: fn(u64) -> String,
+    pub batch: &'static str,
+    pub batch_hint: &'static str,
     /// What stands below it, and what happens to it.
     pub below: &'static str,
     pub below_is: fn(&Below) -> String,

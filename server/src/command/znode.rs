@@ -1,6 +1,7 @@
 //! Znodes as they are typed: read, found, changed, and taken along.
 
 mod ask;
+mod clear;
 mod export;
 mod folder;
 mod import;
@@ -116,6 +117,19 @@ pub enum Znodes {
         /// Delete this many znodes: it and everything below it. A wrong number deletes nothing and names the right one.
         #[arg(long)]
         all: Option<u64>,
+    },
+    /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
+    ///
+    /// Ephemeral znodes stay, and so do children that are created meanwhile.
+    Clear {
+        #[command(flatten)]
+        at: At,
+        /// Delete only this many, the first by name.
+        #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+        limit: Option<u64>,
+        /// Children per batch. Each batch is one change in the audit.
+        #[arg(long, default_value_t = 50_000)]
+        batch: u64,
     },
     /// List the changes made with Menagerie.
     Changes {

@@ -167,6 +167,7 @@ fn addresses() -> OpenApiRouter<AppState> {
         .routes(routes!(znode_changes::copy))
         .routes(routes!(znode_changes::r#move))
         .routes(routes!(znode_changes::delete))
+        .routes(routes!(znode_changes::clear))
         .routes(routes!(znode_changes::undo))
         .routes(routes!(znode_records::import))
         .layer(from_fn(large_body::check))

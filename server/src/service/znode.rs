@@ -30,7 +30,7 @@ use app::{
         EnsembleName, Verb,
         page::{Held, ZnodePage},
         znode::{Acl, DataView, Stat, ZnodePath, ZnodeQuery},
-        znode_change::MOST_BYTES,
+        znode_change::{MOST_BYTES, ZnodeDeed},
     },
 };
 
@@ -69,7 +69,8 @@ impl Services {
             Some(path) => self.get_znode(cx, name, &ZnodeQuery { path: path.to_string(), ..ZnodeQuery::default() }).await,
             None => self.get_znode(cx, name, query).await,
         }?;
-        let deeds = self.deeds_on(cx, name, &page.path);
+        let mut deeds = self.deeds_on(cx, name, &page.path);
+        deeds.retain(|deed| *deed != ZnodeDeed::Clear || page.stat.num_children > 0);
         let (bookmarks, changes, held, queue) = tokio::join!(
             self.bookmarks(cx, name),
             self.changes_of(cx, name, &page.path),

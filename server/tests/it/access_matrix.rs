@@ -259,6 +259,7 @@ const REST: &[(&str, Needs, &str)] = &[
     ("copyZnode", On(Verb::ZnodeWrite), r#"{"path":"/zookeeper","to":"/zookeeper/x","reason":"x"}"#),
     ("moveZnode", On(Verb::ZnodeDelete), r#"{"path":"/zookeeper","to":"/x","reason":"x"}"#),
     ("deleteZnode", On(Verb::ZnodeDelete), r#"{"path":"/","reason":"x"}"#),
+    ("clearZnode", On(Verb::ZnodeDelete), r#"{"path":"/","reason":"x"}"#),
     ("undoZnodeChange", On(Verb::ZnodeRead), r#"{"number":1}"#),
     ("createEnsemble", On(Verb::Create), r#"{"cluster":"test","namespace":"{ns}","name":"zk-new","members":3,"version":"3.9.4"}"#),
     ("scaleEnsemble", On(Verb::Scale), r#"{"members":3}"#),

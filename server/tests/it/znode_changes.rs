@@ -1,6 +1,7 @@
 //! Znodes of the shared ensemble, by REST and by page. Each test has a tree of its own.
 
 mod acls;
+mod clear;
 mod clients;
 mod editor;
 mod null_data;

@@ -13,7 +13,7 @@ pub use acl_text::parse_acl;
 pub use conflict::Conflict;
 pub use deed::ZnodeDeed;
 pub use form::{Written, ZnodeForm};
-pub use made::{Below, Seen, ZnodeChanged};
+pub use made::{Below, Cleared, Seen, ZnodeChanged};
 pub use mode::ZnodeMode;
 pub use obstacle::{Keeper, NoUndo, ZnodeFault, ZnodeObstacle};
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
@@ -23,6 +23,9 @@ use crate::model::znode::{Acl, ZnodePath};
 
 /// The most data that Menagerie shows or writes as one znode. The ensemble's `jute.maxbuffer` is usually lower.
 pub const MOST_BYTES: usize = 8 << 20;
+
+/// The most znodes that one change deletes, or gives an ACL.
+pub const MAX_ZNODES: u32 = 100_000;
 
 /// A change that is asked for. Where it is about everything below a znode, it names how many znodes were seen there.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,6 +95,13 @@ pub enum ZnodeChange {
         /// With everything below it.
         below: Option<u64>,
     },
+    /// Fewer children.
+    Clear {
+        /// Their parent.
+        path: ZnodePath,
+        /// The most that are deleted, in order of name.
+        limit: u32,
+    },
 }
 
 impl ZnodeChange {
@@ -105,6 +115,7 @@ impl ZnodeChange {
             ZnodeChange::Copy { .. } => ZnodeDeed::Copy,
             ZnodeChange::Move { .. } => ZnodeDeed::Move,
             ZnodeChange::Delete { .. } => ZnodeDeed::Delete,
+            ZnodeChange::Clear { .. } => ZnodeDeed::Clear,
         }
     }
 
@@ -117,6 +128,7 @@ impl ZnodeChange {
             | ZnodeChange::Quota { path, .. }
             | ZnodeChange::Copy { path, .. }
             | ZnodeChange::Move { path, .. }
+            | ZnodeChange::Clear { path, .. }
             | ZnodeChange::Delete { path, .. } => path,
         }
     }

@@ -1,6 +1,6 @@
 //! The fields of each change. What a person does not type goes along unseen: the version that they saw, and what they began with.
 
-use leptos::{either::EitherOf6, prelude::*};
+use leptos::{either::EitherOf7, prelude::*};
 
 use super::Wrong;
 use crate::{
@@ -28,7 +28,7 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
         ("count", count),
         ("undoable", if page.no_undo.is_none() { "yes".into() } else { String::new() }),
         ("czxid", form.czxid.clone()),
-        ("newest", below.as_ref().and_then(|below| below.newest).map(|newest| newest.to_string()).unwrap_or_default()),
+        ("newest", below.as_ref().and_then(|below| below.newest).map_or_else(|| form.newest.clone(), |newest| newest.to_string())),
     ];
     let unseen = unseen.into_iter().filter(|(_, value)| !value.is_empty());
     let unseen = unseen.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
@@ -64,7 +64,7 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
             let is_open =
                 page.locks_out || wrong.as_ref().is_some_and(|(at, _)| matches!(at, FormField::Mode | FormField::Ttl | FormField::Acl));
             let modes = ZnodeMode::ALL.map(|mode| Choice { value: mode.key().into(), label: (w.mode_of)(mode).into() });
-            EitherOf6::A(view! {
+            EitherOf7::A(view! {
                 <Field name="name" label=w.name value=form.name.clone() hint=(w.name_hint)(path.as_str()) fault=of(FormField::Name)/>
                 {data()}
                 <details open=is_open>
@@ -77,28 +77,33 @@ pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
                 </details>
             })
         }
-        ZnodeDeed::Write => EitherOf6::B(data()),
-        ZnodeDeed::Acl => EitherOf6::C(view! {
+        ZnodeDeed::Write => EitherOf7::B(data()),
+        ZnodeDeed::Acl => EitherOf7::C(view! {
             {acl(w.acl_hint)}
             {below.map(|below| view! { <All deed count=below.count checked=form.below == "yes"/> })}
         }),
         ZnodeDeed::Copy | ZnodeDeed::Move => {
-            EitherOf6::D(view! { <Field name="to" label=w.to value=form.to.clone() hint=w.to_hint fault=of(FormField::To)/> })
+            EitherOf7::D(view! { <Field name="to" label=w.to value=form.to.clone() hint=w.to_hint fault=of(FormField::To)/> })
         }
         ZnodeDeed::Quota => {
             let field = |limit: QuotaLimit| {
                 let (value, fault) = (form.limit(limit).to_owned(), of(FormField::Quota(limit)));
                 view! { <Field name=limit.key() label=(w.limit)(limit) value hint=(w.limit_hint)(limit) fault/> }
             };
-            EitherOf6::F(view! {
+            EitherOf7::F(view! {
                 <p class="soft">{w.no_limits}</p>
                 <div class="pair">{field(QuotaLimit::Znodes)}{field(QuotaLimit::Bytes)}</div>
                 <div class="pair">{field(QuotaLimit::HardZnodes)}{field(QuotaLimit::HardBytes)}</div>
             })
         }
-        ZnodeDeed::Delete => EitherOf6::E(below.map(|below| view! { <All deed count=below.count checked=form.below == "yes"/> })),
+        ZnodeDeed::Clear => EitherOf7::G(view! {
+            <p role="status">{(w.to_clear)(page.stat.num_children.unsigned_abs().into())}</p>
+            <Field name="batch" label=w.batch value=form.batch.clone() hint=w.batch_hint fault=of(FormField::Batch)/>
+        }),
+        ZnodeDeed::Delete => EitherOf7::E(below.map(|below| view! { <All deed count=below.count checked=form.below == "yes"/> })),
     };
-    let typed = kept_by.map(|_| view! { <Field name="typed" label=(w.typed)(path.name()) value=form.typed.clone()/> });
+    let typed = (kept_by.is_some() || deed == ZnodeDeed::Clear)
+        .then(|| view! { <Field name="typed" label=(w.typed)(path.name()) value=form.typed.clone()/> });
     let lockout = page.locks_out.then(|| {
         view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout == "yes"/><span>{w.accept_lockout}</span></label> }
     });

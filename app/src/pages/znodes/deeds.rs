@@ -24,7 +24,7 @@ pub fn Deeds(name: EnsembleName, path: ZnodePath, deeds: Vec<ZnodeDeed>) -> impl
             ZnodeDeed::Create => IconName::Plus,
             ZnodeDeed::Copy => IconName::File,
             ZnodeDeed::Move => IconName::Right,
-            ZnodeDeed::Delete => IconName::Cross,
+            ZnodeDeed::Delete | ZnodeDeed::Clear => IconName::Cross,
         };
         let href = routes::znode_change(&name, deed, path.as_str()).to_string();
         view! { <a class=class href=href data-key=key><Icon name=icon/>{(w.open)(deed)}</a> }

@@ -71,6 +71,7 @@ pub const PROBLEMS: Problems = Problems {
         Field::Acl => "ACL",
         Field::Mode => "Mode",
         Field::Czxid => "Creating transaction",
+        Field::Batch => "Batch size",
         Field::Ttl => "Time to live",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),

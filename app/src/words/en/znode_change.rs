@@ -3,7 +3,7 @@ use crate::{
     model::{
         audit::{AuditAction, AuditResult},
         znode::ZnodePath,
-        znode_change::{Keeper, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+        znode_change::{Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
     },
     words::number::bytes,
 };
@@ -16,6 +16,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => "Edit quota",
         ZnodeDeed::Copy => "Copy",
         ZnodeDeed::Move => "Move or rename",
+        ZnodeDeed::Clear => "Delete children",
         ZnodeDeed::Delete => "Delete",
     },
     export: "Export with everything below",
@@ -27,6 +28,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => format!("Edit the quota of {path}"),
         ZnodeDeed::Copy => format!("Copy {path}"),
         ZnodeDeed::Move => format!("Move {path}"),
+        ZnodeDeed::Clear => format!("Delete children of {path}"),
         ZnodeDeed::Delete => format!("Delete {path}"),
     },
     submit: |deed| match deed {
@@ -36,6 +38,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => "Save quota",
         ZnodeDeed::Copy => "Copy",
         ZnodeDeed::Move => "Move",
+        ZnodeDeed::Clear => "Delete this batch",
         ZnodeDeed::Delete => "Delete",
     },
     cancel: "Cancel",
@@ -80,6 +83,9 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         QuotaLimit::HardBytes | QuotaLimit::HardZnodes => "Needs ZooKeeper 3.7 or later with enforceQuota=true.",
     },
     no_limits: "Leave all fields empty to remove the quota.",
+    to_clear: |n| format!("{} left.", count(n, "child", "children")),
+    batch: "Batch size",
+    batch_hint: "Children go in order of name, each with everything below it. Ephemeral znodes stay, and so do children created from now on.",
     below: "Znodes",
     below_is: |below| {
         let ephemeral = if below.ephemeral == 0 { String::new() } else { format!(", {} of them ephemeral", below.ephemeral) };
@@ -161,9 +167,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::Others { count: all } => {
             so(format!("Nothing was changed: {path} has {} now.", count(all, "znode", "znodes")), "Review them and confirm again.")
         }
-        ZnodeObstacle::TooMany { most } => {
-            so(format!("{path} has more than {}.", count(most, "znode", "znodes")), "Change smaller parts of it.")
-        }
+        ZnodeObstacle::TooMany { most } => so(
+            format!("{path} has more than {}.", count(most, "znode", "znodes")),
+            "Change smaller parts of it. To delete it, first use Delete children, or menagerie znodes clear.",
+        ),
         ZnodeObstacle::TooManyBytes { most } => {
             so(format!("{path} holds more than {}.", bytes(most)), "Change smaller parts of it, or export and import it.")
         }
@@ -171,6 +178,12 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::Within => so(format!("{path} is inside the znode itself."), "Choose a path outside it."),
         ZnodeObstacle::Kept { by: Keeper::Session } => so(format!("A client holds {path}."), "Type its name to confirm."),
         ZnodeObstacle::Kept { by: Keeper::Operator } => so(format!("An operator keeps {path}."), "Type its name to confirm."),
+        ZnodeObstacle::Unconfirmed => so(format!("This deletes children of {path}."), "Type its name to confirm."),
+        ZnodeObstacle::NothingToClear { skipped: 0 } => so(format!("{path} has no children."), "Nothing was deleted."),
+        ZnodeObstacle::NothingToClear { skipped } => so(
+            format!("{} of {path} can't be deleted this way.", count(skipped, "child", "children")),
+            "They are new, or hold ephemeral, unreadable or too many znodes. Open them one by one.",
+        ),
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper rejected the ACL of {path}."), "Check that the servers support its schemes."),
         ZnodeObstacle::HiddenAcl => {
             so(format!("The ACL of {path} can't be read completely."), "Menagerie lacks ADMIN permission there, so digests are hidden.")
@@ -214,6 +227,7 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::Path(fault) => path_fault(*fault),
         ZnodeFault::Json { line, column } => format!("Invalid JSON at line {line}, column {column}."),
         ZnodeFault::Hex => "Enter pairs of hexadecimal digits.".into(),
+        ZnodeFault::BatchSize => format!("Enter a number from 1 to {MAX_ZNODES}."),
         ZnodeFault::Base64 => "Invalid base64.".into(),
         ZnodeFault::Acl { entry } => format!("“{entry}” is not an ACL entry. Use scheme:id:permissions, e.g. world:anyone:cdrwa."),
         ZnodeFault::NotADigest => "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. To compute it: printf %s USER:PASSWORD | openssl sha1 -binary | base64".into(),

@@ -71,6 +71,7 @@ pub const PROBLEMS: Problems = Problems {
         Field::Acl => "ACL",
         Field::Mode => "类型",
         Field::Czxid => "创建事务",
+        Field::Batch => "每批数量",
         Field::Ttl => "存活时间",
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),

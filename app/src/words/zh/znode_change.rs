@@ -6,7 +6,7 @@ use super::{
 use crate::model::{
     audit::{AuditAction, AuditResult},
     znode::ZnodePath,
-    znode_change::{Keeper, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+    znode_change::{Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
 };
 
 pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
@@ -17,6 +17,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => "编辑配额",
         ZnodeDeed::Copy => "复制",
         ZnodeDeed::Move => "移动或重命名",
+        ZnodeDeed::Clear => "删除子节点",
         ZnodeDeed::Delete => "删除",
     },
     export: "连同其下内容导出",
@@ -28,6 +29,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => format!("编辑 {path} 的配额"),
         ZnodeDeed::Copy => format!("复制 {path}"),
         ZnodeDeed::Move => format!("移动 {path}"),
+        ZnodeDeed::Clear => format!("删除 {path} 的子节点"),
         ZnodeDeed::Delete => format!("删除 {path}"),
     },
     submit: |deed| match deed {
@@ -37,6 +39,7 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         ZnodeDeed::Quota => "保存配额",
         ZnodeDeed::Copy => "复制",
         ZnodeDeed::Move => "移动",
+        ZnodeDeed::Clear => "删除这一批",
         ZnodeDeed::Delete => "删除",
     },
     cancel: "取消",
@@ -81,6 +84,9 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
         QuotaLimit::HardBytes | QuotaLimit::HardZnodes => "需要 ZooKeeper 3.7 或更高版本，并设置 enforceQuota=true。",
     },
     no_limits: "全部留空即可移除配额。",
+    to_clear: |n| format!("还剩 {} 个子节点。", thousands(n)),
+    batch: "每批数量",
+    batch_hint: "子节点按名称顺序连同其下内容一起删除。临时节点和此后新建的子节点会保留。",
     below: "Znode",
     below_is: |below| {
         let ephemeral = if below.ephemeral == 0 { String::new() } else { format!("，其中 {} 个为临时节点", below.ephemeral) };
@@ -152,12 +158,21 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             so(format!("{path} 有 {} 个子节点。", thousands(children)), "请连同其下内容一起删除，或不删除。")
         }
         ZnodeObstacle::Others { count } => so(format!("未做任何修改：{path} 现有 {} 个 znode。", thousands(count)), "请查看后再次确认。"),
-        ZnodeObstacle::TooMany { most } => so(format!("{path} 超过 {} 个 znode。", thousands(most)), "请分批修改。"),
+        ZnodeObstacle::TooMany { most } => so(
+            format!("{path} 超过 {} 个 znode。", thousands(most)),
+            "请分批修改。如要删除，请先使用“删除子节点”或 menagerie znodes clear。",
+        ),
         ZnodeObstacle::TooManyBytes { most } => so(format!("{path} 的内容超过 {}。", bytes(most)), "请分批修改，或先导出再导入。"),
         ZnodeObstacle::Reserved => so(format!("{path} 为保留路径。"), "/zookeeper 之下是 ZooKeeper 自己的记录。"),
         ZnodeObstacle::Within => so(format!("{path} 位于该 znode 之内。"), "请选择其外部的路径。"),
         ZnodeObstacle::Kept { by: Keeper::Session } => so(format!("有客户端持有 {path}。"), "请输入其名称以确认。"),
         ZnodeObstacle::Kept { by: Keeper::Operator } => so(format!("{path} 由 operator 维护。"), "请输入其名称以确认。"),
+        ZnodeObstacle::Unconfirmed => so(format!("这将删除 {path} 的子节点。"), "请输入其名称以确认。"),
+        ZnodeObstacle::NothingToClear { skipped: 0 } => so(format!("{path} 没有子节点。"), "未删除任何内容。"),
+        ZnodeObstacle::NothingToClear { skipped } => so(
+            format!("{path} 的 {} 个子节点无法这样删除。", thousands(skipped)),
+            "它们是新建的，或包含临时、不可读或过多的 znode。请逐个处理。",
+        ),
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper 拒绝了 {path} 的 ACL。"), "请检查服务器是否支持其中的 scheme。"),
         ZnodeObstacle::HiddenAcl => so(format!("无法完整读取 {path} 的 ACL。"), "Menagerie 在该处没有 ADMIN 权限，摘要被隐藏。"),
         ZnodeObstacle::LocksOut => so(
@@ -188,6 +203,7 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::Path(fault) => path_fault(*fault),
         ZnodeFault::Json { line, column } => format!("第 {line} 行第 {column} 列不是有效的 JSON。"),
         ZnodeFault::Hex => "请输入成对的十六进制数字。".into(),
+        ZnodeFault::BatchSize => format!("请输入 1 到 {MAX_ZNODES} 之间的数字。"),
         ZnodeFault::Base64 => "不是有效的 base64。".into(),
         ZnodeFault::Acl { entry } => format!("“{entry}”不是 ACL 条目。请写 scheme:id:权限，例如 world:anyone:cdrwa。"),
         ZnodeFault::NotADigest => {

@@ -18,6 +18,7 @@ use super::{
         table,
     },
     At, Data, Znodes,
+    clear::clear,
     export::Export,
     folder,
     import::Import,
@@ -60,6 +61,7 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
         Znodes::Copy { at, to } => change(remote, out, at, "copy", json!({ "to": to })).await,
         Znodes::Move { at, to } => change(remote, out, at, "move", json!({ "to": to })).await,
         Znodes::Delete { at, all } => change(remote, out, at, "delete", all.map_or_else(|| json!({}), |all| json!({ "below": all }))).await,
+        Znodes::Clear { at, limit, batch } => clear(remote, out, at, limit.unwrap_or(u64::MAX), *batch).await,
         Znodes::Changes { ensemble, path } => {
             let changes = remote.get(&below(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
             show(out, &changes["items"], table::changes)

@@ -63,7 +63,7 @@ pub(super) use setting::Settings;
 pub(super) use stream::StreamEvent;
 pub(super) use timeline::{Series, Timeline};
 pub(super) use znode::{Child, Znode, ZnodeDifference, ZnodeHit};
-pub(super) use znode_asked::{CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, confirmed, wrong};
+pub(super) use znode_asked::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, confirmed, wrong};
 pub(super) use znode_change::{ZnodeChangeMade, ZnodeChangeRow};
 pub(super) use znode_quota::SetZnodeQuota;
 pub(super) use znode_record::{ImportZnodes, ZnodeRecord, ZnodesImported};

@@ -20,7 +20,7 @@ use super::{
     extract::{Asked, Body, Named},
     mode::Mode,
     wire::{
-        CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeMade,
+        ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeMade,
         ZnodeChangeRow, confirmed,
     },
 };
@@ -169,6 +169,23 @@ pub(super) async fn delete(
         return plan(&services, &cx, &address.into(), ZnodeDeed::Delete, at(body.path)).await;
     }
     change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
+}
+
+/// Deletes a batch of a znode's children in order of name, each with everything below it. Repeat it until `cleared.remaining` is 0.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(Address, Mode),
+    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, whether an undo would be kept.")))]
+pub(super) async fn clear(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Named(address): Named<Address>,
+    Asked(mode): Asked<Mode>,
+    Body(body): Body<ClearZnode>,
+) -> Answer {
+    if mode.dry_run {
+        return plan(&services, &cx, &address.into(), ZnodeDeed::Clear, at(body.path)).await;
+    }
+    let (clear, confirmed) = body.change()?;
+    change(&services, &cx, &address.into(), clear, confirmed).await
 }
 
 /// Brings back what there was before a change, as long as nobody wrote since and no longer than 30 days.

@@ -65,6 +65,9 @@ pub async fn change_znode(
         state.services.change_znode(&cx, &name, &change, confirmed).await
     };
     match changed.await {
+        Ok(changed) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
+            Redirect::to(&routes::znode_change(&name, deed, changed.path.as_str()).to_string()).into_response()
+        }
         Ok(changed) => to(&name, &changed.shown),
         Err(error) => {
             let attempt = Attempt { form, problem: problem::log(error, &cx.request_id) };

@@ -21,7 +21,7 @@ use app::{
         audit::AuditAction,
         create::{Field, FieldFault},
         znode::{Acl, ZnodePath},
-        znode_change::{NoUndo, Seen, ZnodeChange, ZnodeMode, ZnodeObstacle},
+        znode_change::{Cleared, MAX_ZNODES, NoUndo, Seen, ZnodeChange, ZnodeMode, ZnodeObstacle},
     },
 };
 use serde_json::Value;
@@ -37,7 +37,7 @@ use crate::{
 };
 
 /// Znodes that are changed at once.
-const MOST: usize = 100_000;
+const MOST: usize = MAX_ZNODES as usize;
 
 /// A change as a person or a program confirms it.
 #[derive(Clone, Copy, Debug, Default)]
@@ -63,6 +63,7 @@ pub struct Changed {
     /// The znode to show next: this one, or its parent if it is gone.
     pub shown: ZnodePath,
     pub no_undo: Option<NoUndo>,
+    pub cleared: Option<Cleared>,
 }
 
 impl Services {
@@ -79,10 +80,14 @@ impl Services {
         }
         self.status_of(name)?;
         let reason = checked(confirmed.reason)?;
+        let is_named = confirmed.typed.trim() == change.path().name().trim();
+        if !is_named && matches!(change, ZnodeChange::Clear { .. }) {
+            return Err(blocked(change.path(), ZnodeObstacle::Unconfirmed));
+        }
         let session = self.session_of(cx, name, change.path()).await?;
         let prepared =
             prepare::writes(&session, change, confirmed.seen).await.map_err(|trouble| trouble.into_error(name, change.path()))?;
-        if let Some(by) = prepared.kept_by.filter(|_| confirmed.typed.trim() != change.path().name().trim()) {
+        if let Some(by) = prepared.kept_by.filter(|_| !is_named) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
         }
         if confirmed.refuses_lockout
@@ -100,7 +105,8 @@ impl Services {
             undoes: None,
             needs_undo: confirmed.needs_undo,
         };
-        self.write(cx, name, session, prepared.writes, about).await
+        let changed = self.write(cx, name, session, prepared.writes, about).await?;
+        Ok(Changed { cleared: prepared.cleared, ..changed })
     }
 
     /// Whether an ACL may leave the session without READ or ADMIN.
@@ -154,7 +160,7 @@ impl Services {
             if let Some(undone) = undoes {
                 services.store.znode_change_undone(undone, number).await?;
             }
-            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo })
+            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo, cleared: None })
         };
         self.carried_out(cx, number, act, |_, now| AuditOutcome::done(now)).await
     }

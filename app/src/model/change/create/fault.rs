@@ -68,6 +68,8 @@ pub enum Field {
     Ttl,
     /// The transaction that created a znode.
     Czxid,
+    /// How many children are deleted at once.
+    Batch,
     /// A rule of alerts.
     Rule,
     /// A selector of ensembles.
@@ -124,6 +126,7 @@ impl Field {
             Field::Acl => "acl",
             Field::Mode => "mode",
             Field::Ttl => "ttl",
+            Field::Batch => "batch",
             Field::Czxid => "czxid",
             Field::Rule => "rule",
             Field::Labels => "labels",

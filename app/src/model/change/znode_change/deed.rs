@@ -20,12 +20,22 @@ pub enum ZnodeDeed {
     Move,
     /// It is deleted, alone or with everything below it.
     Delete,
+    /// A batch of its children is deleted, each with everything below it.
+    Clear,
 }
 
 impl ZnodeDeed {
     /// All of them, in the order of the menu.
-    pub const ALL: [ZnodeDeed; 7] =
-        [ZnodeDeed::Write, ZnodeDeed::Create, ZnodeDeed::Acl, ZnodeDeed::Quota, ZnodeDeed::Copy, ZnodeDeed::Move, ZnodeDeed::Delete];
+    pub const ALL: [ZnodeDeed; 8] = [
+        ZnodeDeed::Write,
+        ZnodeDeed::Create,
+        ZnodeDeed::Acl,
+        ZnodeDeed::Quota,
+        ZnodeDeed::Copy,
+        ZnodeDeed::Move,
+        ZnodeDeed::Clear,
+        ZnodeDeed::Delete,
+    ];
 
     /// The word in addresses.
     pub const fn key(self) -> &'static str {
@@ -37,6 +47,7 @@ impl ZnodeDeed {
             ZnodeDeed::Copy => "copy",
             ZnodeDeed::Move => "move",
             ZnodeDeed::Delete => "delete",
+            ZnodeDeed::Clear => "clear",
         }
     }
 
@@ -50,7 +61,7 @@ impl ZnodeDeed {
         match self {
             ZnodeDeed::Create | ZnodeDeed::Write | ZnodeDeed::Acl | ZnodeDeed::Quota => Verb::ZnodeWrite,
             ZnodeDeed::Copy => Verb::ZnodeRead,
-            ZnodeDeed::Move | ZnodeDeed::Delete => Verb::ZnodeDelete,
+            ZnodeDeed::Move | ZnodeDeed::Delete | ZnodeDeed::Clear => Verb::ZnodeDelete,
         }
     }
 
@@ -63,7 +74,7 @@ impl ZnodeDeed {
             ZnodeDeed::Quota => AuditAction::SetZnodeQuota,
             ZnodeDeed::Copy => AuditAction::CopyZnode,
             ZnodeDeed::Move => AuditAction::MoveZnode,
-            ZnodeDeed::Delete => AuditAction::DeleteZnode,
+            ZnodeDeed::Delete | ZnodeDeed::Clear => AuditAction::DeleteZnode,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{MOST_BYTES, QuotaLimit, QuotaLimits, Seen, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
+use super::{MAX_ZNODES, MOST_BYTES, QuotaLimit, QuotaLimits, Seen, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeMode, parse_acl};
 use crate::model::{
     Zxid,
     create::{Field, FieldFault},
@@ -94,6 +94,8 @@ pub struct ZnodeForm {
     pub to: String,
     /// `yes` for everything below it, too.
     pub below: String,
+    /// How many children are deleted at most.
+    pub batch: String,
     /// How many znodes were seen there.
     pub count: String,
     /// `yes` if an ACL may lock Menagerie out.
@@ -141,6 +143,10 @@ impl ZnodeForm {
             ZnodeDeed::Quota => ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? },
             ZnodeDeed::Copy => ZnodeChange::Copy { path, to: self::path(Field::To, &self.to)? },
             ZnodeDeed::Move => ZnodeChange::Move { path, to: self::path(Field::To, &self.to)? },
+            ZnodeDeed::Clear => match number(Field::Batch, &self.batch)? {
+                limit @ 1..=MAX_ZNODES => ZnodeChange::Clear { path, limit },
+                _ => return Err((Field::Batch, FieldFault::Znode(ZnodeFault::BatchSize))),
+            },
             ZnodeDeed::Delete => ZnodeChange::Delete { path, version: self.version()?, below: self.below()? },
         })
     }

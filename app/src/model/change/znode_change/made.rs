@@ -30,6 +30,16 @@ pub struct Seen {
     pub newest: Option<Zxid>,
 }
 
+/// The children of a parent, after a batch of them was deleted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Cleared {
+    pub deleted: u64,
+    /// Those that stay: newer ones, and those with too many, ephemeral or unreadable znodes.
+    pub skipped: u64,
+    /// Those that wait for the next batch.
+    pub remaining: u64,
+}
+
 /// A change that was made from here.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeChanged {

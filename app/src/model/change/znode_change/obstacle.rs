@@ -30,6 +30,10 @@ pub enum ZnodeObstacle {
     Within,
     /// Its name must be typed: somebody else keeps it.
     Kept { by: Keeper },
+    /// Its name must be typed: its children would be deleted.
+    Unconfirmed,
+    /// It has no children that could be deleted, and so many that stay.
+    NothingToClear { skipped: u64 },
     /// The servers know no such identity, or nobody to give the permissions to.
     BadAcl,
     /// The servers hide a part of the ACL, which cannot be copied.
@@ -80,6 +84,8 @@ pub enum ZnodeFault {
     Json { line: u32, column: u32 },
     /// No pairs of hexadecimal digits.
     Hex,
+    /// A batch of no children, or of too many.
+    BatchSize,
     /// No base64.
     Base64,
     /// An entry of an ACL that is none.

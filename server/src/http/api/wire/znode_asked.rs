@@ -1,7 +1,7 @@
 use app::model::{
     create::{Field, FieldFault},
     znode::ZnodePath,
-    znode_change::{Written, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
+    znode_change::{MAX_ZNODES, Written, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
 };
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde::Deserialize;
@@ -140,6 +140,41 @@ pub struct DeleteZnode {
     /// Kept in the audit; at most 500 characters.
     #[schema(example = "CHG-1106")]
     pub reason: String,
+}
+
+/// A parent whose children are deleted.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+#[schema(example = json!({"path": "/queue", "batch": 50000, "pzxid": "0x100000042", "confirm": "queue", "reason": "CHG-1108"}))]
+pub struct ClearZnode {
+    #[schema(example = "/queue")]
+    pub path: String,
+    /// The most children to delete, up to 100,000, which is the default.
+    #[schema(nullable = false)]
+    batch: Option<u32>,
+    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    #[schema(example = "0x100000002", nullable = false)]
+    czxid: String,
+    /// `stat.pzxid` as it was read. Children that were created since stay.
+    #[schema(example = "0x100000042", nullable = false)]
+    pzxid: String,
+    /// The parent's name.
+    confirm: String,
+    /// Kept in the audit; at most 500 characters.
+    #[schema(example = "CHG-1108")]
+    reason: String,
+}
+
+impl ClearZnode {
+    /// The change that it asks for, and its confirmation.
+    pub fn change(&self) -> Result<(ZnodeChange, Confirmed<'_>)> {
+        let batch = self.batch.unwrap_or(MAX_ZNODES).to_string();
+        let form =
+            ZnodeForm { path: self.path.clone(), batch, czxid: self.czxid.clone(), newest: self.pzxid.clone(), ..ZnodeForm::default() };
+        let confirmed =
+            Confirmed { reason: &self.reason, typed: &self.confirm, seen: form.seen().map_err(invalid)?, ..Confirmed::default() };
+        Ok((read(&form, ZnodeDeed::Clear, None)?, confirmed))
+    }
 }
 
 /// A change to be undone.

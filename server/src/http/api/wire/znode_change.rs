@@ -1,6 +1,6 @@
 use app::model::{
     page::ZnodeChangePage,
-    znode_change::{self, NoUndo, ZnodeChanged},
+    znode_change::{self, Cleared, NoUndo, ZnodeChanged},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -10,7 +10,7 @@ use crate::service::znode::Changed;
 /// A change that was made, or that was only planned.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false}))]
+#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "cleared": null}))]
 pub struct ZnodeChangeMade {
     /// Its number in the audit, by which it can be undone; null for a plan.
     #[schema(example = 4711)]
@@ -24,6 +24,19 @@ pub struct ZnodeChangeMade {
     pub no_undo: Option<&'static str>,
     /// In the dry run of an ACL: whether it may leave Menagerie without READ or ADMIN, and so unable to undo it.
     pub locks_out: bool,
+    /// After `clearZnode`, what became of the children.
+    pub cleared: Option<ChildrenCleared>,
+}
+
+/// The children of a parent, after a batch of them was deleted.
+#[derive(Serialize, ToSchema)]
+#[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
+pub struct ChildrenCleared {
+    pub deleted: u64,
+    /// Those that stay: newer ones, and those with ephemeral, unreadable or more than 100,000 znodes.
+    pub skipped: u64,
+    /// Those that wait for the next batch.
+    pub remaining: u64,
 }
 
 /// A znode with everything below it.
@@ -70,6 +83,7 @@ impl From<Changed> for ZnodeChangeMade {
             below: None,
             no_undo: changed.no_undo.map(NoUndo::key),
             locks_out: false,
+            cleared: changed.cleared.map(|Cleared { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
         }
     }
 }
@@ -83,6 +97,7 @@ impl ZnodeChangeMade {
             below: page.below.map(ZnodesBelow::from),
             no_undo: page.no_undo.map(NoUndo::key),
             locks_out: page.locks_out,
+            cleared: None,
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::zk::{
 };
 
 /// More writes, or bytes, are not kept.
-const MAX_WRITES: usize = 5_000;
+pub const MAX_WRITES: usize = 5_000;
 const MAX_BYTES: usize = 4 << 20;
 
 /// For each write, how it is undone.

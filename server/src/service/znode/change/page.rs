@@ -6,13 +6,15 @@ use app::{
         EnsembleName,
         page::ZnodeChangePage,
         znode::{Acl, Stat, ZnodePath},
-        znode_change::{Below, Conflict, Keeper, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle, parse_acl},
+        znode_change::{
+            Below, Conflict, Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle, parse_acl,
+        },
     },
 };
 
 use super::{
     super::{Trouble, parse},
-    MOST, diff, editor, prepare,
+    MOST, diff, editor, inverse, prepare,
 };
 use crate::{
     context::OpContext,
@@ -59,6 +61,7 @@ impl Services {
         let below = is_of_tree.then(|| below(&found));
         let no_undo = match refused {
             Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NoUndo(reason), .. }) => Some(*reason),
+            _ if deed == ZnodeDeed::Clear => self.no_undo_of_clear(session, path, &stat).await?,
             _ => self.inverse(session, &outline(deed, &found)).await?.err(),
         };
         let locks_out = self.typed_acl_locks_out(name, session, path, &form.acl).await;
@@ -79,6 +82,18 @@ impl Services {
         Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, locks_out, conflict, read_at })
     }
 
+    /// Judges the largest batch. A smaller one may have an undo although this has none.
+    async fn no_undo_of_clear(&self, session: &Session, path: &ZnodePath, stat: &Stat) -> Result<Option<NoUndo>, Trouble> {
+        if stat.num_children.unsigned_abs() as usize > inverse::MAX_WRITES {
+            return Ok(Some(NoUndo::TooLarge));
+        }
+        match prepare::clear::batch(session, path, MAX_ZNODES, None).await {
+            Ok((writes, _)) => Ok(self.inverse(session, &writes).await?.err()),
+            Err(Trouble::Blocked(_, ZnodeObstacle::NothingToClear { .. })) => Ok(None),
+            Err(trouble) => Err(trouble),
+        }
+    }
+
     /// An ACL that can't be used counts as harmless: it is refused for that.
     async fn typed_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
         let Some(typed) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
@@ -97,7 +112,7 @@ fn outline(deed: ZnodeDeed, found: &[Found]) -> Vec<Write> {
         ZnodeDeed::Acl => each(|path| Write::Acl { path, acl: Vec::new(), version: 0, czxid: None }),
         ZnodeDeed::Move => [each(create), prepare::deletes(found)].concat(),
         ZnodeDeed::Delete => prepare::deletes(found),
-        ZnodeDeed::Quota => Vec::new(),
+        ZnodeDeed::Quota | ZnodeDeed::Clear => Vec::new(),
     }
 }
 
@@ -140,6 +155,10 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
             (form.hard_znodes, form.hard_bytes) = (limit(QuotaLimit::HardZnodes), limit(QuotaLimit::HardBytes));
         }
         ZnodeDeed::Copy | ZnodeDeed::Move => form.to = path.to_string(),
+        ZnodeDeed::Clear => {
+            form.batch = MAX_ZNODES.min(stat.num_children.unsigned_abs().max(1)).to_string();
+            form.newest = stat.pzxid.to_string();
+        }
         ZnodeDeed::Delete => {}
     }
     Ok(())

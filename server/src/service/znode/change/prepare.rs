@@ -1,13 +1,14 @@
 //! A change as writes, from what there is now.
 
 mod acl;
+pub mod clear;
 mod keeper;
 mod quota;
 mod tree;
 
 use app::model::{
     znode::{Acl, Stat, ZnodePath},
-    znode_change::{Keeper, Seen, ZnodeChange, ZnodeObstacle},
+    znode_change::{Cleared, Keeper, Seen, ZnodeChange, ZnodeObstacle},
 };
 use serde_json::{Value, json};
 
@@ -35,6 +36,7 @@ pub struct Prepared {
     pub about: Value,
     /// Who else keeps what is changed.
     pub kept_by: Option<Keeper>,
+    pub cleared: Option<Cleared>,
 }
 
 /// The writes of a change.
@@ -44,6 +46,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
         return Err(Trouble::blocked(path, ZnodeObstacle::Reserved));
     }
     session.catch_up().await?;
+    let mut cleared = None;
     let (writes, leads_to, ephemeral, about) = match change {
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
@@ -108,6 +111,13 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
             writes.extend(deletes(&found));
             (writes, to.clone(), found.iter().any(is_ephemeral), about)
         }
+        ZnodeChange::Clear { limit, .. } => {
+            stat_as_seen(session, path, seen).await?;
+            let (writes, counts) = clear::batch(session, path, *limit, seen.newest).await?;
+            cleared = Some(counts);
+            let about = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
+            (writes, path.clone(), false, about)
+        }
         ZnodeChange::Delete { version, below, .. } => {
             let (writes, ephemeral) = match below {
                 Some(count) => {
@@ -134,7 +144,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
         }
     };
     let kept_by = if ephemeral { Some(Keeper::Session) } else { operators(path) };
-    Ok(Prepared { writes, leads_to, about, kept_by })
+    Ok(Prepared { writes, leads_to, about, kept_by, cleared })
 }
 
 /// What has changed already is told before anything is recorded. Who comes between is noticed by the write itself.

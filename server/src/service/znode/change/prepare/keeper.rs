@@ -24,7 +24,7 @@ pub fn is_reserved(change: &ZnodeChange) -> bool {
 /// Whether something can never be done to a znode, whatever else is asked.
 pub fn is_kept_from(deed: ZnodeDeed, path: &ZnodePath) -> bool {
     // A quota of the root would count ZooKeeper's own records.
-    let never_at_root = matches!(deed, ZnodeDeed::Delete | ZnodeDeed::Move | ZnodeDeed::Quota);
+    let never_at_root = matches!(deed, ZnodeDeed::Delete | ZnodeDeed::Clear | ZnodeDeed::Move | ZnodeDeed::Quota);
     (deed != ZnodeDeed::Copy && is_zookeepers(path)) || (never_at_root && *path == ZnodePath::root())
 }
 

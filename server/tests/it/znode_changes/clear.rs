@@ -1,0 +1,44 @@
+//! Children are deleted in batches.
+
+use super::*;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_clears_a_parent_in_batches_and_leaves_ephemeral_znodes() {
+    let desk = Desk::new("clear").await;
+    let fill = [
+        "zk.create(root + '/q')",
+        "t = zk.transaction()",
+        "for n in range(700): t.create(f'{root}/q/{n:03}')",
+        "t.create(root + '/q/005/below')",
+        "t.commit()",
+    ];
+    desk.kazoo(&fill).await;
+    let holder = desk.other().await;
+    holder.sync("/").await.unwrap();
+    holder.create(&desk.at("/q/010/lock"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    assert!(desk.refused("clear", json!({ "path": desk.at("/q") })).await.contains("Type its name"));
+    desk.done("create", json!({ "path": desk.at("/caught-up") })).await;
+
+    let clear =
+        async |more: &[&str]| desk.command("clear", &[&[desk.at("/q").as_str(), "--confirm", "q", "--reason", "x"], more].concat()).await;
+    assert_eq!(clear(&["--limit", "20", "--batch", "15"]).await, (0, "deleted 20 children, skipped 1, 679 left\n".into()));
+    assert_eq!(desk.kazoo(&["result = sorted(zk.get_children(root + '/q'))[:2]"]).await, json!(["010", "021"]));
+    assert_eq!(clear(&["--batch", "300"]).await, (0, "deleted 679 children, skipped 1, 0 left\n".into()));
+    assert_eq!(desk.kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/010')"]).await, json!(["010", "lock"]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn page_clears_batch_by_batch_and_leaves_children_that_nobody_saw() {
+    let desk = Desk::new("clear-page").await;
+    edits(&desk.panel).await;
+    for below in ["/q", "/q/b", "/q/c", "/q/d"] {
+        desk.done("create", json!({ "path": desk.at(below) })).await;
+    }
+    let page = desk.form("clear", "/q").await;
+    assert!(page.contains("3 children left."), "{page}");
+    desk.plant("/q/a", b"new").await;
+    let (status, next) = desk.submit("clear", &page, &[("batch", "2"), ("typed", "q")]).await;
+    assert!(status == 303 && next.contains("/znodes/clear?"), "{next}");
+    assert!(desk.panel.get(&next).await.text().await.unwrap().contains("2 children left."));
+    assert_eq!(desk.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(["a", "d"]));
+}
