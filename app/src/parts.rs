@@ -1,5 +1,6 @@
 //! Parts shaped by the domain, used by two pages or more. They are drawn from the model's types and know no page.
 
+mod counters_behind;
 mod differences;
 mod ensemble_title;
 mod forbidden;
@@ -15,6 +16,7 @@ mod strip;
 mod verdict;
 mod zxid;
 
+pub use counters_behind::counters_behind;
 pub use differences::Differences;
 pub use ensemble_title::{EnsembleHeading, EnsembleTitle};
 pub use forbidden::Forbidden;

@@ -17,7 +17,7 @@ use crate::{
         znode::{ZnodePath, visible},
         znode_change::{ZnodeDeed, ZnodeForm},
     },
-    parts::{EnsembleHeading, PageTitle},
+    parts::{EnsembleHeading, PageTitle, counters_behind},
     routes, server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, Note, Shape},
@@ -81,6 +81,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
         {conflict}
         {kept}
         {no_undo}
+        {counters_behind(&page.counters_behind, page.counters_behind.len() as u64)}
         {page.below.clone().map(|below| view! { <BelowPanel below deed=page.deed/> })}
         <form class="panel" method="post" enctype="multipart/form-data" action=action aria-label=(w.title)(page.deed, page.path.as_str())>
             <div class="body stack">

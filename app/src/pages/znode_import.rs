@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use crate::{
     model::page::{ImportFound, ImportPage},
-    parts::{Differences, EnsembleHeading, PageTitle, ReasonField},
+    parts::{Differences, EnsembleHeading, PageTitle, ReasonField, counters_behind},
     routes, server_fns,
     state::{use_ensemble_name, use_returned},
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn, textarea_text},
@@ -85,6 +85,7 @@ fn Found(found: ImportFound, action: String) -> impl IntoView {
             <div class="body stack">
                 <p>{(w.counts)([found.created, found.replaced, found.same])}</p>
                 {conflicts}
+                {counters_behind(&found.counters_behind, found.counters_behind.len() as u64)}
                 {ask}
             </div>
         </Panel>

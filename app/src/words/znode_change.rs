@@ -59,6 +59,8 @@ pub struct ZnodeChangeWords {
     pub typed: fn(&str) -> String,
     pub undoable: &'static str,
     pub no_undo: fn(NoUndo) -> [&'static str; 2],
+    /// The first parents, and how many more there are.
+    pub counters_behind: fn(&str, u64) -> [String; 2],
     /// Somebody else wrote.
     pub conflict: fn(i32) -> [String; 2],
     pub theirs: &'static str,

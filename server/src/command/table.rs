@@ -142,7 +142,18 @@ pub fn hits(items: &Value) -> String {
 
 pub fn changed(change: &Value) -> String {
     let no_undo = change["noUndo"].as_str().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
-    format!("{}  change {}{no_undo}", visible(&field(change, "path")), field(change, "number"))
+    format!("{}  change {}{no_undo}{}", visible(&field(change, "path")), field(change, "number"), counters_behind(change))
+}
+
+/// Warns of the parents in an answer whose sequence counters weren't carried over.
+pub(super) fn counters_behind(answer: &Value) -> String {
+    let parents: String =
+        rows(&answer["countersBehind"]).filter_map(Value::as_str).map(|parent| format!("\n  {}", visible(parent))).collect();
+    if parents.is_empty() {
+        parents
+    } else {
+        format!("\nwarning: sequence counters start again, so numbers will be used twice below:{parents}")
+    }
 }
 
 pub fn changes(items: &Value) -> String {
@@ -164,7 +175,10 @@ pub fn backups(items: &Value) -> String {
 pub fn imported(sum: &Value) -> String {
     let [created, replaced, same, conflicts] = ["created", "replaced", "same", "conflicts"].map(|key| field(sum, key));
     let left = rows(&sum["first"]).map(|path| format!("\n  {}", path.as_str().unwrap_or_default())).collect::<String>();
-    format!("created {created}, replaced {replaced}, unchanged {same}, left alone because they hold other data {conflicts}{left}")
+    format!(
+        "created {created}, replaced {replaced}, unchanged {same}, left alone because they hold other data {conflicts}{left}{}",
+        counters_behind(sum)
+    )
 }
 
 pub fn usage(usage: &Value) -> String {

@@ -5,6 +5,7 @@ mod bookmark;
 mod change;
 mod compare;
 mod compare_file;
+mod counters;
 mod decoded;
 mod export;
 mod follow;

@@ -27,6 +27,7 @@ async fn a_write_whose_answer_is_lost_is_found_made() {
         acl: acl.clone(),
         mode: ZnodeMode::Persistent,
         ttl_s: None,
+        sequence: None,
     };
     near.write(&[create(""), create("/there")], &mut Vec::new()).await.unwrap();
 

@@ -3,6 +3,7 @@
 mod acls;
 mod clear;
 mod clients;
+mod counters;
 mod editor;
 mod null_data;
 mod trees;

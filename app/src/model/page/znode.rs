@@ -114,6 +114,8 @@ pub struct ZnodeChangePage {
     pub kept_by: Option<Keeper>,
     /// Why the change could not be undone; `None` if it could.
     pub no_undo: Option<NoUndo>,
+    /// Parents whose sequence counters are too large to be carried over.
+    pub counters_behind: Vec<ZnodePath>,
     /// Whether the ACL that was typed may lock Menagerie out.
     pub locks_out: bool,
     /// What somebody else wrote in the meantime.

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Difference;
-use crate::model::EnsembleName;
+use crate::model::{EnsembleName, znode::ZnodePath};
 
 /// The page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +33,8 @@ pub struct ImportFound {
     pub same: u64,
     /// Those that hold something else and stay as they are.
     pub conflicts: u64,
+    /// Parents whose sequence counters are too large to be carried over.
+    pub counters_behind: Vec<ZnodePath>,
     /// The first differences between the file and what there is.
     pub rows: Vec<Difference>,
     /// Whether they are all.

@@ -50,6 +50,13 @@ impl Stat {
     pub const fn is_ephemeral(&self) -> bool {
         self.ephemeral_owner.is_some()
     }
+
+    /// The number of its next sequential child, which is how many children were ever created.
+    ///
+    /// Servers report `cversion` as twice that, minus the children that exist.
+    pub const fn sequence(&self) -> u32 {
+        self.cversion.wrapping_add(self.num_children).cast_unsigned() / 2
+    }
 }
 
 /// How data is shown.

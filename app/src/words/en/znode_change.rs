@@ -108,6 +108,13 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     typed: |name| format!("Type “{name}” to confirm"),
     undoable: "You can undo this until someone else changes it.",
     no_undo: |reason| ["This can't be undone.", no_undo(reason)],
+    counters_behind: |parents, more| {
+        let more = if more == 0 { String::new() } else { format!(" and {more} more") };
+        [
+            format!("Sequence counters start again at {parents}{more}."),
+            "Numbers of sequential znodes would be used twice, which breaks programs such as ClickHouse, Kafka and BookKeeper.".into(),
+        ]
+    },
     conflict: |version| {
         [
             format!("Not saved: version {version} was written while you were editing."),

@@ -106,6 +106,13 @@ pub const ZNODE_CHANGE: ZnodeChangeWords = ZnodeChangeWords {
     typed: |name| format!("输入“{name}”以确认"),
     undoable: "只要之后没有其他写入，即可撤销。",
     no_undo: |reason| ["此修改将无法撤销。", no_undo(reason)],
+    counters_behind: |parents, more| {
+        let more = if more == 0 { String::new() } else { format!("（另有 {more} 个）") };
+        [
+            format!("以下节点的顺序计数器将重新开始：{parents}{more}。"),
+            "顺序节点的编号会被重复使用，这会破坏 ClickHouse、Kafka、BookKeeper 等程序。".into(),
+        ]
+    },
     conflict: |version| [format!("未保存：编辑期间已写入版本 {version}。"), "你的文本保留在下方。请对比后选择要保存的内容。".into()],
     theirs: "期间的修改",
     own: "你的修改与当前版本的差异",

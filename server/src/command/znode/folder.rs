@@ -18,6 +18,8 @@ const DATA: &str = "%data";
 const ACL: &str = "%acl";
 /// An empty file that says that empty data is null.
 const NULL: &str = "%null";
+/// The number of the next sequential child.
+const SEQUENCE: &str = "%sequence";
 
 /// Writes an export into a folder, which stands for the znode that it begins with. Znodes of an earlier export that are gone go there, too, once all has come.
 pub async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
@@ -40,6 +42,7 @@ fn write_one(folder: &Path, znode: &Value) -> io::Result<()> {
         None => fs::write(folder.join(DATA), znode["text"].as_str().unwrap_or_default()),
     }?;
     write_or_remove(&folder.join(NULL), (znode["null"] == true).then(String::new))?;
+    write_or_remove(&folder.join(SEQUENCE), znode["sequence"].as_u64().map(|next| format!("{next}\n")))?;
     let acl: Vec<&str> = znode["acl"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     fs::write(folder.join(ACL), acl.join("\n") + "\n")
 }
@@ -57,7 +60,7 @@ fn remove(folder: &Path) -> io::Result<()> {
         return Ok(());
     }
     children(folder)?.iter().try_for_each(|child| remove(child))?;
-    [DATA, ACL, NULL].iter().try_for_each(|name| unless(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
+    [DATA, ACL, NULL, SEQUENCE].iter().try_for_each(|name| unless(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
     unless(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
@@ -77,6 +80,9 @@ pub fn read(from: PathBuf) -> impl Iterator<Item = Result<Value, Failure>> {
             let mut znode = json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl });
             if folder.join(NULL).exists() {
                 znode["null"] = true.into();
+            }
+            if let Some(next) = String::from_utf8_lossy(&optional(SEQUENCE)?).split_whitespace().next() {
+                znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} holds no number")))?.into();
             }
             Ok(znode)
         };

@@ -12,6 +12,8 @@ use super::{
 /// Bytes and znodes that are sent at a time.
 const PIECE_BYTES: usize = 1_500_000;
 const PIECE: usize = 1_000;
+/// Counters that are sent at a time.
+const COUNTERS: usize = 250;
 /// Conflicts that are named.
 const NAMED: usize = 20;
 
@@ -24,14 +26,26 @@ pub struct Import<'a> {
     under: Option<ZnodePath>,
     piece: Vec<Value>,
     bytes: usize,
+    /// Sent last, because each child that is created advances its parent.
+    counters: Vec<Value>,
     sum: Value,
 }
 
 impl<'a> Import<'a> {
     pub fn new(remote: &'a Remote, ensemble: &'a str, how: &'a Importing) -> Result<Self, Failure> {
         let under = how.under.as_deref().map(|under| path("--under", ZnodePath::asked(under.trim_end_matches('/')))).transpose()?;
-        let sum = json!({ "created": 0, "replaced": 0, "same": 0, "conflicts": 0, "first": [] });
-        Ok(Self { remote, address: below(ensemble, &["znode", "import"])?, how, root: None, under, piece: Vec::new(), bytes: 0, sum })
+        let sum = json!({ "created": 0, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": [] });
+        Ok(Self {
+            remote,
+            address: below(ensemble, &["znode", "import"])?,
+            how,
+            root: None,
+            under,
+            piece: Vec::new(),
+            bytes: 0,
+            counters: Vec::new(),
+            sum,
+        })
     }
 
     /// Takes the next znode, parents first.
@@ -41,6 +55,9 @@ impl<'a> Import<'a> {
             let root = self.root.get_or_insert_with(|| own.clone());
             let outside = || Failure::Usage(format!("--under: {own} is not below {root}, the first znode"));
             znode["path"] = own.moved(root, under).ok_or_else(outside)?.as_str().into();
+        }
+        if let Some(sequence) = znode.as_object_mut().and_then(|fields| fields.remove("sequence")) {
+            self.counters.push(json!({ "path": znode["path"], "sequence": sequence }));
         }
         // Escapes can double the size of text, and base64 only adds a third.
         if let Some(text) = znode["text"].as_str().filter(|text| text.len() > PIECE_BYTES) {
@@ -53,7 +70,7 @@ impl<'a> Import<'a> {
             return Err(Failure::Usage(format!("{path} has more than {MOST_BYTES} bytes, the most that can be imported as one znode")));
         }
         if self.piece.len() >= PIECE || self.bytes + bytes > PIECE_BYTES {
-            self.send().await?;
+            self.send(&[]).await?;
         }
         self.bytes += bytes;
         self.piece.push(znode);
@@ -62,13 +79,16 @@ impl<'a> Import<'a> {
 
     /// Sends the rest, and answers what came of all.
     pub async fn finish(mut self) -> Result<Value, Failure> {
-        self.send().await?;
+        self.send(&[]).await?;
+        for counters in std::mem::take(&mut self.counters).chunks(COUNTERS) {
+            self.send(counters).await?;
+        }
         Ok(self.sum)
     }
 
-    async fn send(&mut self) -> Result<(), Failure> {
+    async fn send(&mut self, counters: &[Value]) -> Result<(), Failure> {
         let query: &[(&str, &str)] = if self.how.dry_run { &[("dryRun", "true")] } else { &[] };
-        let mut body = json!({ "replace": self.how.replace, "reason": self.how.reason });
+        let mut body = json!({ "replace": self.how.replace, "reason": self.how.reason, "counters": counters });
         (body["znodes"], self.bytes) = (std::mem::take(&mut self.piece).into(), 0);
         let done = self.remote.post(&self.address, query, &body).await?;
         for key in ["created", "replaced", "same", "conflicts"] {
@@ -76,6 +96,9 @@ impl<'a> Import<'a> {
         }
         if let (Some(all), Some(first)) = (self.sum["first"].as_array_mut(), done["first"].as_array()) {
             all.extend(first.iter().take(NAMED.saturating_sub(all.len())).cloned());
+        }
+        if let (Some(all), Some(more)) = (self.sum["countersBehind"].as_array_mut(), done["countersBehind"].as_array()) {
+            all.extend_from_slice(more);
         }
         Ok(())
     }

@@ -66,5 +66,5 @@ pub(super) use znode::{Child, Znode, ZnodeDifference, ZnodeHit};
 pub(super) use znode_asked::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode, confirmed, wrong};
 pub(super) use znode_change::{ZnodeChangeMade, ZnodeChangeRow};
 pub(super) use znode_quota::SetZnodeQuota;
-pub(super) use znode_record::{ImportZnodes, ZnodeRecord, ZnodesImported};
+pub(super) use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 pub(super) use znode_usage::ZnodeUsage;

@@ -24,7 +24,7 @@ use super::{
     ensembles::Address,
     extract::{Asked, Body, Named},
     mode::Mode,
-    wire::{ImportZnodes, ZnodeRecord, ZnodesImported, wrong},
+    wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported, wrong},
 };
 use crate::{
     context::OpContext,
@@ -106,5 +106,9 @@ pub(super) async fn import(
 ) -> Result<Json<ZnodesImported>, Refusal> {
     let records = body.znodes.into_iter().map(ZnodeRecord::read).collect::<Result<Vec<_>>>()?;
     let wanted = (body.replace, body.reason.as_str(), mode.dry_run);
-    Ok(Json(services.import_znodes(&cx, &address.into(), records, wanted).await?.into()))
+    let counters = body.counters.into_iter().map(ZnodeCounter::read).collect::<Result<Vec<_>>>()?;
+    let name = address.into();
+    let mut imported = services.import_znodes(&cx, &name, records, wanted).await?;
+    imported.counters_behind.extend(services.import_counters(&cx, &name, counters, &body.reason, mode.dry_run).await?);
+    Ok(Json(imported.into()))
 }

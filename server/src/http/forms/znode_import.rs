@@ -86,8 +86,9 @@ pub async fn import_znodes(
 async fn check(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, records: Vec<Record>, sent: Sent) -> Result<ImportFound> {
     let Sent { lines, to, replace, .. } = sent;
     let (rows, is_all) = services.compare_file(cx, name, &records).await?;
-    let Imported { created, replaced, same, conflicts, .. } = services.import_znodes(cx, name, records, (replace, "", true)).await?;
-    Ok(ImportFound { lines, to, replace, created, replaced, same, conflicts, rows, is_all })
+    let Imported { created, replaced, same, conflicts, counters_behind, .. } =
+        services.import_znodes(cx, name, records, (replace, "", true)).await?;
+    Ok(ImportFound { lines, to, replace, created, replaced, same, conflicts, counters_behind, rows, is_all })
 }
 
 async fn read(request: Request) -> Result<Sent> {

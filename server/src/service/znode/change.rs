@@ -27,13 +27,16 @@ use app::{
 use serde_json::Value;
 
 use self::inverse::Inverse;
-use super::{Trouble, answers};
+use super::{Trouble, answers, counters};
 use crate::{
     context::OpContext,
     error::{Error, Result},
     service::{Services, operation::checked},
     store::{AuditIntent, AuditOutcome},
-    zk::{session::Session, znodes::Write},
+    zk::{
+        session::Session,
+        znodes::{Counter, Write},
+    },
 };
 
 /// Znodes that are changed at once.
@@ -64,6 +67,8 @@ pub struct Changed {
     pub shown: ZnodePath,
     pub no_undo: Option<NoUndo>,
     pub cleared: Option<Cleared>,
+    /// Parents whose sequence counters could not be carried over.
+    pub counters_behind: Vec<ZnodePath>,
 }
 
 impl Services {
@@ -103,6 +108,7 @@ impl Services {
             path: prepared.leads_to,
             about: prepared.about,
             undoes: None,
+            counters: Vec::new(),
             needs_undo: confirmed.needs_undo,
         };
         let changed = self.write(cx, name, session, prepared.writes, about).await?;
@@ -140,6 +146,7 @@ impl Services {
         let intent = AuditIntent::new(cx, about.action, self.clock.now()).on(name).because(about.reason).changing(None, Some(about.about));
         let number = self.store.begin_znode_change(&intent, (name, &about.path), whole.as_deref()).await?;
         let (services, actor, name, path, undoes) = (self.clone(), cx.clone(), name.clone(), about.path, about.undoes);
+        let counters: Vec<Counter> = counters::of_writes(&writes).chain(about.counters).collect();
         let act = async move {
             let mut created = Vec::new();
             let made = services.make(&actor, &name, &session, &writes, &mut created).await;
@@ -160,7 +167,9 @@ impl Services {
             if let Some(undone) = undoes {
                 services.store.znode_change_undone(undone, number).await?;
             }
-            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo, cleared: None })
+            let mut budget = counters::MAX_STEPS;
+            let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
+            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo, cleared: None, counters_behind })
         };
         self.carried_out(cx, number, act, |_, now| AuditOutcome::done(now)).await
     }
@@ -183,6 +192,8 @@ pub struct Recorded<'a> {
     pub about: Value,
     /// The change that they undo.
     pub undoes: Option<i64>,
+    /// Counters to advance afterwards, beside those of the writes.
+    pub counters: Vec<Counter>,
     pub needs_undo: bool,
 }
 

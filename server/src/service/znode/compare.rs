@@ -100,13 +100,13 @@ impl Services {
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             cx.authorize_at(Verb::ZnodeWrite, &with, &to)?;
             let session = self.session_of(cx, name, &from).await?;
-            let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?.0, session.acl(&from).await?)) };
-            let (data, acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
+            let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?, session.acl(&from).await?)) };
+            let ((data, stat), acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
             bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len);
             if bytes > MAX_CARRIED_BYTES {
                 return Err(blocked(&path, ZnodeObstacle::TooManyBytes { most: MAX_CARRIED_BYTES as u64 }));
             }
-            records.push(Record { path: to, data, may_be_null: false, acl });
+            records.push(Record { path: to, data, may_be_null: false, acl, sequence: stat.sequence() });
         }
         self.import_znodes(cx, &with, records, (true, reason, false)).await
     }

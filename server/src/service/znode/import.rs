@@ -16,6 +16,7 @@ use std::sync::Arc;
 use super::{
     Trouble,
     change::{Recorded, blocked, invalid, is_kept_from, is_of_clients},
+    counters,
     piece::Record,
     route::{OF_BACKUPS, everywhere},
 };
@@ -25,7 +26,7 @@ use crate::{
     service::{Services, operation::checked},
     zk::{
         session::Session,
-        znodes::{Answer, ReadError, Write},
+        znodes::{Answer, Counter, ReadError, Write},
     },
 };
 
@@ -46,6 +47,8 @@ pub struct Imported {
     /// Those that hold something else and were left alone: how many, and the first.
     pub conflicts: u64,
     pub first: Vec<ZnodePath>,
+    /// Parents whose sequence counters were not carried over, or would not be.
+    pub counters_behind: Vec<ZnodePath>,
 }
 
 impl Services {
@@ -110,7 +113,9 @@ impl Services {
         let session = self.session_for(rights, name).await.map_err(|error| Trouble::from(error).into_error(name, &first))?;
         let there = there(&session, &records).await.map_err(|error| Trouble::from(error).into_error(name, &first))?;
         let (mut imported, mut writes) = (Imported::default(), Vec::new());
+        let mut counters = Vec::new();
         for (record, there) in records.into_iter().zip(there) {
+            counters.extend(record.counter().filter(|_| !matches!(there, There::Kept)));
             match there {
                 There::Same => imported.same += 1,
                 There::Missing if record.acl.iter().any(Acl::is_masked) => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
@@ -121,7 +126,7 @@ impl Services {
                 There::Missing => {
                     imported.created += 1;
                     let Record { path, data, acl, .. } = record;
-                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None });
+                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
                 }
                 There::Other { version, czxid } if replace => {
                     imported.replaced += 1;
@@ -135,14 +140,49 @@ impl Services {
                 }
             }
         }
-        if dry_run || writes.is_empty() {
-            self.check_sizes(name, &session, &writes).await.map_err(|trouble| trouble.into_error(name, &first))?;
-            return Ok(imported);
+        let failed = |trouble: Trouble| trouble.into_error(name, &first);
+        let missing = counters::missing_after(&session, &counters, &writes).await.map_err(failed)?;
+        if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
+            self.check_sizes(name, &session, &writes).await.map_err(failed)?;
+            let counters_behind = counters::unaffordable(counters.iter().map(|counter| &counter.parent).zip(missing));
+            return Ok(Imported { counters_behind, ..imported });
         }
         let about = json!({ "znode": first, "created": imported.created, "replaced": imported.replaced });
-        let recorded = Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None, needs_undo: false };
+        let recorded =
+            Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None, counters, needs_undo: false };
         let changed = self.write(cx, name, session, writes, recorded).await?;
-        Ok(Imported { number: Some(changed.number), ..imported })
+        Ok(Imported { number: Some(changed.number), counters_behind: changed.counters_behind, ..imported })
+    }
+
+    /// Advances the counters of znodes that earlier imports created. Their children must be there by now, or the counters end up higher.
+    pub async fn import_counters(
+        self: &Arc<Self>,
+        cx: &OpContext,
+        name: &EnsembleName,
+        mut counters: Vec<Counter>,
+        reason: &str,
+        dry_run: bool,
+    ) -> Result<Vec<ZnodePath>> {
+        counters.iter().try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
+        counters.retain(|counter| is_of_clients(&counter.parent));
+        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else { return Ok(Vec::new()) };
+        self.status_of(name)?;
+        let session = self.session_of(cx, name, &first).await?;
+        let missing = session.missing_steps(&counters).await.map_err(|error| Trouble::from(error).into_error(name, &first))?;
+        if dry_run || missing.iter().all(|steps| *steps == 0) {
+            return Ok(counters::unaffordable(counters.iter().map(|counter| &counter.parent).zip(missing)));
+        }
+        let about = json!({ "znode": first, "counters": missing.iter().filter(|steps| **steps > 0).count() });
+        let recorded = Recorded {
+            action: AuditAction::ImportZnodes,
+            reason: checked(reason)?,
+            path: first,
+            about,
+            undoes: None,
+            counters,
+            needs_undo: false,
+        };
+        Ok(self.write(cx, name, session, Vec::new(), recorded).await?.counters_behind)
     }
 }
 

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::{Trouble, answers, change::is_kept_from, view::readable};
 use crate::zk::{
     session::Session,
-    znodes::{Found, ReadError, Step, Walk},
+    znodes::{Counter, Found, ReadError, Step, Walk},
 };
 
 /// Znodes and bytes of a piece.
@@ -28,6 +28,8 @@ pub struct Record {
     /// Whether empty data may have been null: older exports, and those of other tools, don't say.
     pub may_be_null: bool,
     pub acl: Vec<Acl>,
+    /// The number of its next sequential child; 0 also if that is unknown.
+    pub sequence: u32,
 }
 
 impl Record {
@@ -35,12 +37,17 @@ impl Record {
     pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
         let may_be_null = bytes.is_empty() && null.is_none();
         let is_null = bytes.is_empty() && null == Some(true);
-        Self { path, data: (!is_null).then_some(bytes), may_be_null, acl }
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, acl, sequence: 0 }
     }
 
     /// Returns the data, null as empty.
     pub fn bytes(&self) -> &[u8] {
         self.data.as_deref().unwrap_or_default()
+    }
+
+    /// Returns its sequence counter, unless that is 0.
+    pub fn counter(&self) -> Option<Counter> {
+        (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
     }
 
     /// Whether a znode with this data is as the record says.
@@ -58,6 +65,7 @@ impl Record {
             text: text.map(Cow::from),
             base64,
             null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
+            sequence: (self.sequence > 0).then_some(self.sequence),
             acl: self.acl.iter().map(ToString::to_string).collect(),
         };
         serde_json::to_string(&line).unwrap_or_default() + "\n"
@@ -65,10 +73,10 @@ impl Record {
 
     /// From a line that was written here; nothing where it is damaged.
     pub fn of_line(line: &[u8]) -> Option<Self> {
-        let Line { path, text, base64, null, acl } = serde_json::from_slice(line).ok()?;
+        let Line { path, text, base64, null, acl, sequence } = serde_json::from_slice(line).ok()?;
         let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
         let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
-        Some(Self::new(ZnodePath::parse(&path).ok()?, data, null, acl))
+        Some(Self { sequence: sequence.unwrap_or(0), ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
     }
 }
 
@@ -82,6 +90,8 @@ struct Line<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     null: Option<bool>,
     acl: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sequence: Option<u32>,
 }
 
 /// A piece of a walk.
@@ -125,5 +135,5 @@ async fn record(session: &Session, found: Found, is_told: bool) -> Result<Option
         acl => acl?,
     };
     let acl = if is_told { acl } else { acl.into_iter().map(Acl::masked).collect() };
-    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl }))
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl, sequence: found.stat.sequence() }))
 }

@@ -39,6 +39,9 @@ pub enum Write {
         acl: Vec<Acl>,
         mode: ZnodeMode,
         ttl_s: Option<u32>,
+        /// The sequence counter that it should have once its children are there. [`Session::write`] ignores it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        sequence: Option<u32>,
     },
     /// Other data.
     Set {

@@ -10,7 +10,7 @@ use crate::service::znode::Changed;
 /// A change that was made, or that was only planned.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "cleared": null}))]
+#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
 pub struct ZnodeChangeMade {
     /// Its number in the audit, by which it can be undone; null for a plan.
     #[schema(example = 4711)]
@@ -24,6 +24,8 @@ pub struct ZnodeChangeMade {
     pub no_undo: Option<&'static str>,
     /// In the dry run of an ACL: whether it may leave Menagerie without READ or ADMIN, and so unable to undo it.
     pub locks_out: bool,
+    /// Parents whose sequence counters are not carried over, so that their sequential children would get numbers again.
+    pub counters_behind: Vec<String>,
     /// After `clearZnode`, what became of the children.
     pub cleared: Option<ChildrenCleared>,
 }
@@ -83,6 +85,7 @@ impl From<Changed> for ZnodeChangeMade {
             below: None,
             no_undo: changed.no_undo.map(NoUndo::key),
             locks_out: false,
+            counters_behind: changed.counters_behind.into_iter().map(String::from).collect(),
             cleared: changed.cleared.map(|Cleared { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
         }
     }
@@ -97,6 +100,7 @@ impl ZnodeChangeMade {
             below: page.below.map(ZnodesBelow::from),
             no_undo: page.no_undo.map(NoUndo::key),
             locks_out: page.locks_out,
+            counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
         }
     }

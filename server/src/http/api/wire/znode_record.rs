@@ -10,6 +10,7 @@ use super::znode_asked::{bytes, wrong};
 use crate::{
     error::Result,
     service::znode::{Imported, Record},
+    zk::znodes::Counter,
 };
 
 /// A znode as it is taken along.
@@ -35,6 +36,28 @@ pub struct ZnodeRecord {
     #[serde(default)]
     #[schema(nullable = false)]
     acl: Vec<String>,
+    /// The number of its next sequential child. Its counter is advanced to this after the request's znodes are created.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    sequence: u32,
+}
+
+/// The sequence counter of a znode.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"path": "/tables/visits/log", "sequence": 40}))]
+pub struct ZnodeCounter {
+    #[schema(example = "/tables/visits/log")]
+    path: String,
+    /// The number of its next sequential child.
+    sequence: u32,
+}
+
+impl ZnodeCounter {
+    pub fn read(self) -> Result<Counter> {
+        let parent = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+        Ok(Counter { parent, next: self.sequence })
+    }
 }
 
 /// Znodes to be created.
@@ -44,6 +67,10 @@ pub struct ZnodeRecord {
 pub struct ImportZnodes {
     /// As an export has them, parents first.
     pub znodes: Vec<ZnodeRecord>,
+    /// Counters to advance. If a tree takes several requests, send them with the last, instead of with their znodes.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub counters: Vec<ZnodeCounter>,
     /// Whether znodes that hold something else get the data that is sent.
     #[serde(default)]
     #[schema(nullable = false)]
@@ -56,7 +83,8 @@ pub struct ImportZnodes {
 
 /// What an import did, or would do.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"number": 4712, "created": 1, "replaced": 0, "same": 0, "conflicts": 0, "first": []}))]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"number": 4712, "created": 1, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": []}))]
 pub struct ZnodesImported {
     /// Its number in the audit, by which it can be undone; null where nothing was written.
     pub number: Option<i64>,
@@ -68,6 +96,8 @@ pub struct ZnodesImported {
     pub conflicts: u64,
     /// The first 20 of them.
     pub first: Vec<String>,
+    /// Parents whose sequence counters are not carried over, so that their sequential children would get numbers again.
+    pub counters_behind: Vec<String>,
 }
 
 impl ZnodeRecord {
@@ -77,14 +107,23 @@ impl ZnodeRecord {
         let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
         let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
-        Ok(Record::new(path, data, self.null, entries.into_iter().map(entry).collect::<Result<_>>()?))
+        let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
+        Ok(Record { sequence: self.sequence, ..Record::new(path, data, self.null, acl) })
     }
 }
 
 impl From<Imported> for ZnodesImported {
     fn from(imported: Imported) -> Self {
-        let Imported { number, created, replaced, same, conflicts, first } = imported;
-        Self { number, created, replaced, same, conflicts, first: first.iter().map(ToString::to_string).collect() }
+        let Imported { number, created, replaced, same, conflicts, first, counters_behind } = imported;
+        Self {
+            number,
+            created,
+            replaced,
+            same,
+            conflicts,
+            first: first.iter().map(ToString::to_string).collect(),
+            counters_behind: counters_behind.into_iter().map(String::from).collect(),
+        }
     }
 }
 

@@ -94,7 +94,14 @@ async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
             if stat.is_ephemeral() {
                 return Ok(Step::Nothing);
             }
-            Write::Create { acl: whole_acl(session, &path).await?, path, data, mode: ZnodeMode::Persistent, ttl_s: None }
+            Write::Create {
+                acl: whole_acl(session, &path).await?,
+                path,
+                data,
+                mode: ZnodeMode::Persistent,
+                ttl_s: None,
+                sequence: Some(stat.sequence()).filter(|next| *next > 0),
+            }
         }
     };
     Ok(Step::Write(undo))

@@ -13,7 +13,7 @@ use app::{
 };
 
 use super::{
-    super::{Trouble, parse},
+    super::{Trouble, counters, parse},
     MOST, diff, editor, inverse, prepare,
 };
 use crate::{
@@ -59,6 +59,8 @@ impl Services {
             false => vec![Found { path: path.clone(), stat: stat.clone(), data: None }],
         };
         let below = is_of_tree.then(|| below(&found));
+        let recreates = matches!(deed, ZnodeDeed::Copy | ZnodeDeed::Move);
+        let counters_behind = if recreates { counters::lost_by_copy(&found) } else { Vec::new() };
         let no_undo = match refused {
             Some(AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NoUndo(reason), .. }) => Some(*reason),
             _ if deed == ZnodeDeed::Clear => self.no_undo_of_clear(session, path, &stat).await?,
@@ -79,7 +81,7 @@ impl Services {
         let changes = !matches!(deed, ZnodeDeed::Create | ZnodeDeed::Copy);
         let kept_by = if ephemeral && changes { Some(Keeper::Session) } else { prepare::operators(path) };
         let (ensemble, path, read_at) = (name.clone(), path.clone(), self.clock.now());
-        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, locks_out, conflict, read_at })
+        Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, counters_behind, locks_out, conflict, read_at })
     }
 
     /// Judges the largest batch. A smaller one may have an undo although this has none.
@@ -105,7 +107,7 @@ impl Services {
 /// Returns writes that have the same undo as those of the change, whatever is typed into its form.
 fn outline(deed: ZnodeDeed, found: &[Found]) -> Vec<Write> {
     let each = |write: fn(ZnodePath) -> Write| found.iter().map(|found| write(found.path.clone())).collect::<Vec<_>>();
-    let create = |path| Write::Create { path, data: None, acl: Vec::new(), mode: ZnodeMode::Persistent, ttl_s: None };
+    let create = |path| Write::Create { path, data: None, acl: Vec::new(), mode: ZnodeMode::Persistent, ttl_s: None, sequence: None };
     match deed {
         ZnodeDeed::Create | ZnodeDeed::Copy => each(create),
         ZnodeDeed::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),

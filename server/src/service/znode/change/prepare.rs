@@ -59,7 +59,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
                 },
             };
             let about = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
-            let create = Write::Create { path: path.clone(), data: data.clone(), acl, mode: *mode, ttl_s: *ttl_s };
+            let create = Write::Create { path: path.clone(), data: data.clone(), acl, mode: *mode, ttl_s: *ttl_s, sequence: None };
             (vec![create], path.clone(), false, about)
         }
         ZnodeChange::Write { data, version, .. } => {

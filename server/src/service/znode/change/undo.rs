@@ -48,8 +48,15 @@ impl Services {
         let session = self.session_of(cx, name, &undo.path).await?;
         check_unchanged(&session, &mut writes, completed_at).await.map_err(|trouble| trouble.into_error(name, &undo.path))?;
         let about = json!({ "znode": undo.path, "undoes": number });
-        let about =
-            Recorded { action: AuditAction::UndoZnodeChange, reason: "", path: undo.path, about, undoes: Some(number), needs_undo: false };
+        let about = Recorded {
+            action: AuditAction::UndoZnodeChange,
+            reason: "",
+            path: undo.path,
+            about,
+            undoes: Some(number),
+            counters: Vec::new(),
+            needs_undo: false,
+        };
         self.write(cx, name, session, writes, about).await.map_err(as_superseded)
     }
 }

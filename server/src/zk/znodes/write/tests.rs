@@ -32,6 +32,7 @@ fn a_write_is_kept_as_text_and_read_again() {
         acl: vec!["world:anyone:r".parse().unwrap()],
         mode: ZnodeMode::Persistent,
         ttl_s: None,
+        sequence: None,
     };
     assert_eq!(serde_json::from_str::<Write>(&serde_json::to_string(&write).unwrap()).unwrap(), write);
 }

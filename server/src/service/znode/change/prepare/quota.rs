@@ -62,5 +62,5 @@ async fn on_the_way(session: &Session, path: &ZnodePath) -> Result<Option<ZnodeP
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {
     let anyone = Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true };
-    Write::Create { path, data: Some(data), acl: vec![anyone], mode: ZnodeMode::Persistent, ttl_s: None }
+    Write::Create { path, data: Some(data), acl: vec![anyone], mode: ZnodeMode::Persistent, ttl_s: None, sequence: None }
 }

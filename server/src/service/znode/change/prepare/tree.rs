@@ -61,7 +61,14 @@ pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found:
     let acls = answers(asked).await?;
     let create = |(found, acl): (&mut Found, Vec<Acl>)| {
         let path = found.path.moved(from, to)?;
-        Some(Write::Create { path, data: found.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None })
+        Some(Write::Create {
+            path,
+            data: found.data.take(),
+            acl,
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: Some(found.stat.sequence()),
+        })
     };
     Ok(found.iter_mut().filter(|found| !is_ephemeral(found)).zip(acls).filter_map(create).collect())
 }

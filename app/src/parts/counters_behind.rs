@@ -1,0 +1,18 @@
+//! The warning about sequence counters that aren't carried over.
+
+use leptos::prelude::*;
+
+use crate::{
+    model::znode::{ZnodePath, visible},
+    ui::{Note, Shape},
+    words::words,
+};
+
+const NAMED: usize = 20;
+
+/// Names the first parents out of `count`. Shows nothing if there are none.
+pub fn counters_behind(parents: &[ZnodePath], count: u64) -> Option<AnyView> {
+    let named: Vec<String> = parents.iter().take(NAMED).map(|parent| visible(parent.as_str())).collect();
+    let [what, so] = (words().znode_change.counters_behind)(&named.join(", "), count.saturating_sub(named.len() as u64));
+    (count > 0).then(|| view! { <Note shape=Shape::Warn what so/> }.into_any())
+}

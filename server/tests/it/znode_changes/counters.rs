@@ -1,0 +1,48 @@
+//! Sequential znodes go on counting wherever their parent is taken.
+
+use super::*;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn copy_move_undo_and_import_keep_sequence_counters() {
+    let desk = Desk::new("counters").await;
+    desk.kazoo(&[
+        "for _ in range(40): zk.delete(zk.create(root + '/t/blocks/block-', sequence=True, makepath=True))",
+        "log = [zk.create(root + '/t/log/log-', sequence=True, makepath=True) for _ in range(8)]",
+        "for entry in log[:5]: zk.delete(entry)",
+    ])
+    .await;
+    for to in ["/copied", "/to-move", "/undone"] {
+        assert_eq!(desk.done("copy", json!({ "path": desk.at("/t"), "to": desk.at(to) })).await["countersBehind"], json!([]));
+    }
+    desk.done("move", json!({ "path": desk.at("/to-move"), "to": desk.at("/moved") })).await;
+    let deleted = desk.done("delete", json!({ "path": desk.at("/undone"), "below": 6 })).await;
+    assert_eq!(desk.undo(&deleted).await.0, 200);
+
+    let folder = tempfile::tempdir().unwrap();
+    let (file, folder) = (folder.path().join("export"), folder.path().join("folder"));
+    let lines = desk.command("export", &[&desk.at("/t")]).await.1;
+    std::fs::write(&file, &lines).unwrap();
+    assert_eq!(desk.command("export", &[&desk.at("/t"), "--to", folder.to_str().unwrap()]).await.0, 0);
+    for (from, under) in [(&file, "/by-file"), (&folder, "/by-folder")] {
+        assert_eq!(desk.command("import", &[from.to_str().unwrap(), "--under", &desk.at(under), "--reason", "x"]).await.0, 0);
+    }
+    let znodes: Vec<Value> = lines.replace(&desk.at("/t"), &desk.at("/by-rest")).lines().map(|line| line.parse().unwrap()).collect();
+    desk.done("import", json!({ "znodes": znodes })).await;
+
+    let next =
+        "result = {t: [int(zk.create(f'{root}/{t}/{p}/', sequence=True)[-10:]) for p in ['blocks', 'log']] for t in zk.get_children(root)}";
+    let trees = desk.kazoo(&[next]).await;
+    for tree in ["t", "copied", "moved", "undone", "by-file", "by-folder", "by-rest"] {
+        assert_eq!(trees[tree], json!([40, 8]), "{tree}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn counter_that_is_too_large_is_named() {
+    let desk = Desk::new("large-counter").await;
+    let znodes = json!([{ "path": desk.at("/ledgers"), "sequence": 90_000_000 }, { "path": desk.at("/log"), "sequence": 1_200 }]);
+    for action in ["import?dryRun=true", "import"] {
+        assert_eq!(desk.done(action, json!({ "znodes": znodes })).await["countersBehind"], json!([desk.at("/ledgers")]), "{action}");
+    }
+    assert_eq!(desk.kazoo(&["result = zk.create(root + '/log/', sequence=True)[-10:]"]).await, "0000001200");
+}
