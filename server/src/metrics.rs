@@ -15,7 +15,7 @@ use prometheus_client::{
 };
 
 use present::Present;
-pub use present::Snapshot;
+pub use present::{LastBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];
 type Counters<const N: usize> = Family<Labels<N>, Counter>;

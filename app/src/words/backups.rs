@@ -15,6 +15,8 @@ pub struct BackupsWords {
     pub off: &'static str,
     pub kept: &'static str,
     pub state: fn(&BackupState) -> &'static str,
+    pub incomplete: &'static str,
+    pub precedes_drop: &'static str,
     pub restore: &'static str,
     pub restore_title: &'static str,
     pub restore_hint: &'static str,

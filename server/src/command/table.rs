@@ -165,9 +165,13 @@ pub fn changes(items: &Value) -> String {
 }
 
 pub fn backups(items: &Value) -> String {
-    let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR"]);
+    let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS"]);
     for item in rows(items) {
-        table.add_row(["at", "state", "znodes", "bytes", "error"].map(|key| field(item, key)));
+        let mut row = ["at", "state", "znodes", "bytes", "error", "denied", "hiddenDigests"].map(|key| field(item, key));
+        if item["state"] == "done" && item["complete"] == false {
+            row[1] = "incomplete".into();
+        }
+        table.add_row(row);
     }
     table.trim_fmt()
 }

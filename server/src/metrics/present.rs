@@ -16,10 +16,19 @@ pub struct Snapshot {
     pub clusters: Vec<ClusterState>,
     /// Open operations of all replicas; `None` while Postgres does not answer.
     pub open_operations: Option<usize>,
-    /// When the last whole backup of each ensemble was begun.
-    pub backed_up: Vec<(EnsembleName, Timestamp)>,
+    /// The last backup of each ensemble.
+    pub backed_up: Vec<LastBackup>,
     /// The number of stored rows that this process could not read, by table.
     pub unreadable_rows: Vec<(&'static str, usize)>,
+}
+
+/// The newest backup of an ensemble that is done.
+#[derive(Clone, Debug)]
+pub struct LastBackup {
+    pub ensemble: EnsembleName,
+    pub is_complete: bool,
+    /// When the newest complete one began, which may be an earlier one.
+    pub complete_at: Option<Timestamp>,
 }
 
 #[derive(Debug, Default)]
@@ -31,6 +40,7 @@ pub(super) struct Present {
     forbidden: Gauges<3>,
     open: Gauges<0>,
     backed_up: Gauges<3>,
+    backup_complete: Gauges<3>,
     can_record: Gauge,
     unreadable_rows: Gauges<1>,
 }
@@ -44,8 +54,9 @@ impl Present {
         registry.register("cluster_silent", "1 while a cluster's API server does not answer.", self.silent.clone());
         registry.register("cluster_forbidden", "1 for what Kubernetes does not let the panel read.", self.forbidden.clone());
         registry.register("operations_open", "Operations that have not ended, of all replicas.", self.open.clone());
-        let begun = "When the last whole backup of an ensemble was begun, in seconds since 1970.";
+        let begun = "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete.";
         registry.register("ensemble_backup_timestamp_seconds", begun, self.backed_up.clone());
+        registry.register("ensemble_backup_complete", "0 if ACLs kept something out of the last backup.", self.backup_complete.clone());
         registry.register("can_record", "1 while Postgres answers; without it nothing is begun.", self.can_record.clone());
         registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
     }
@@ -58,11 +69,13 @@ impl Present {
         self.forbidden.clear();
         self.open.clear();
         self.backed_up.clear();
+        self.backup_complete.clear();
         for (table, rows) in &now.unreadable_rows {
             self.unreadable_rows.get_or_create(&[("table", (*table).to_owned())]).set(*rows as i64);
         }
-        for (name, at) in &now.backed_up {
-            self.backed_up.get_or_create(&named(name)).set(at.ms() / 1000);
+        for last in &now.backed_up {
+            self.backed_up.get_or_create(&named(&last.ensemble)).set(last.complete_at.map_or(0, |at| at.ms() / 1000));
+            self.backup_complete.get_or_create(&named(&last.ensemble)).set(last.is_complete.into());
         }
         for EnsembleStatus { name, health, underway, .. } in now.statuses.iter().map(Arc::as_ref) {
             let [cluster, namespace, ensemble] = named(name);

@@ -9,7 +9,7 @@ use app::model::{
     survey::{Crowd, Filling, Survey, Usage, Validity},
 };
 
-use super::{Metrics, Snapshot};
+use super::{LastBackup, Metrics, Snapshot};
 use crate::live::ensembles::ensemble;
 
 const DOCUMENT: &str = include_str!("../../../docs/permissions.md");
@@ -59,7 +59,11 @@ fn snapshot() -> Snapshot {
         statuses: vec![orders(Health::AtRisk, Some(Underway::Restarting))],
         clusters: vec![cluster],
         open_operations: Some(2),
-        backed_up: vec![(EnsembleName::new("alpha", "prod", "orders"), Timestamp::from_ms(1_795_442_537_250))],
+        backed_up: vec![LastBackup {
+            ensemble: EnsembleName::new("alpha", "prod", "orders"),
+            is_complete: true,
+            complete_at: Some(Timestamp::from_ms(1_795_442_537_250)),
+        }],
         unreadable_rows: vec![("timeline", 2)],
     }
 }

@@ -4,6 +4,7 @@
 mod file;
 mod make;
 mod restore;
+mod retention;
 mod snapshot;
 
 use std::{collections::HashMap, sync::Arc};
@@ -25,6 +26,7 @@ use crate::{
     archive::{Archive, Content},
     context::OpContext,
     error::{Error, Result},
+    metrics::LastBackup,
 };
 
 const HOUR_MS: i64 = 3_600_000;
@@ -45,9 +47,10 @@ pub struct KnownBackups(watch::Sender<Arc<HashMap<EnsembleName, Newest>>>);
 
 #[derive(Clone, Default)]
 struct Newest {
-    /// The span of time of the last whole one.
+    /// The span of time of the last one that is done.
     span: Option<i64>,
     last: Option<Backup>,
+    complete_at: Option<Timestamp>,
     failed: Option<Backup>,
 }
 
@@ -58,7 +61,13 @@ impl Services {
         for (name, span, backup) in self.store.newest_backups().await? {
             let newest = known.entry(name).or_default();
             match backup.state {
-                BackupState::Done => (newest.span, newest.last) = (Some(span), Some(backup)),
+                BackupState::Done => {
+                    newest.span = newest.span.max(Some(span));
+                    if backup.is_complete() {
+                        newest.complete_at = Some(backup.at);
+                    }
+                    newest.last = Some(backup);
+                }
                 BackupState::Failed { .. } => newest.failed = Some(backup),
                 BackupState::Running => {}
             }
@@ -80,10 +89,13 @@ impl Services {
         at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS)
     }
 
-    /// When the last whole one of each ensemble was begun.
-    pub fn backed_up_at(&self) -> Vec<(EnsembleName, Timestamp)> {
+    /// The last backup of each ensemble that has one.
+    pub fn last_backups(&self) -> Vec<LastBackup> {
         let known = self.backups.0.borrow().clone();
-        known.iter().filter_map(|(name, newest)| Some((name.clone(), newest.last.as_ref()?.at))).collect()
+        let last = |(name, newest): (&EnsembleName, &Newest)| {
+            Some(LastBackup { ensemble: name.clone(), is_complete: newest.last.as_ref()?.is_complete(), complete_at: newest.complete_at })
+        };
+        known.iter().filter_map(last).collect()
     }
 
     /// What an ensemble's page says; nothing where there are to be none.

@@ -14,7 +14,7 @@ impl Services {
                 statuses,
                 clusters,
                 open_operations,
-                backed_up: self.backed_up_at(),
+                backed_up: self.last_backups(),
                 unreadable_rows: self.store.unreadable.counts(),
             },
             self.clock.now(),

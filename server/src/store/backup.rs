@@ -4,6 +4,7 @@ use app::model::{
     EnsembleName, Timestamp,
     backup::{Backup, BackupState},
 };
+use time::OffsetDateTime;
 
 use super::{Error, Result, Store, error::ask, storable};
 
@@ -28,7 +29,8 @@ impl Store {
             "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state)
              values ($1, $2, $3, $4, $5, $5, 'running')
              on conflict (cluster, namespace, ensemble, span) do update
-             set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running', why = null, znodes = 0, bytes = 0, denied = 0
+             set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running', why = null, znodes = 0, bytes = 0, denied = 0,
+                 hidden_digests = 0
              where known.state <> 'done' and known.alive_at < $6",
             claim.name.cluster,
             claim.name.namespace,
@@ -44,7 +46,7 @@ impl Store {
     pub async fn note_backup(&self, claim: &Claim, now: Timestamp, backup: &Backup) -> Result<bool> {
         let why = backup.state.why().map(|why| storable(why, 300));
         let row = sqlx::query!(
-            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11
+            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12
              where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5 and state = 'running'",
             claim.name.cluster,
             claim.name.namespace,
@@ -57,54 +59,52 @@ impl Store {
             backup.bytes.cast_signed(),
             backup.denied.cast_signed(),
             why,
+            backup.hidden_digests.cast_signed(),
         );
         Ok(ask("say how far a backup is", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Those of an ensemble, newest first.
     pub async fn backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
-        let rows = sqlx::query!(
-            "select began_at, state, znodes, bytes, denied, why from backup
-             where cluster = $1 and namespace = $2 and ensemble = $3 order by span desc",
+        let rows = sqlx::query_as!(
+            Row,
+            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why from backup
+             where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
             name.cluster,
             name.namespace,
             name.name,
         );
         let rows = ask("read the backups of an ensemble", rows.fetch_all(&self.pool)).await?;
-        rows.into_iter()
-            .map(|row| self.required("backup", read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why)))
-            .collect()
+        rows.iter().map(|row| self.required("backup", row.backup())).collect()
     }
 
-    /// The newest of every ensemble in each state, with the span that it is for.
+    /// The newest of every ensemble in each state, complete and not, with the span that it is for. Older ones come first.
     pub async fn newest_backups(&self) -> Result<Vec<(EnsembleName, i64, Backup)>> {
-        let rows = sqlx::query!(
-            "select distinct on (cluster, namespace, ensemble, state)
-                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, why
-             from backup order by cluster, namespace, ensemble, state, span desc"
+        let rows = sqlx::query_as!(
+            Row,
+            "select distinct on (cluster, namespace, ensemble, state, denied + hidden_digests = 0)
+                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why
+             from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
         );
-        let rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
+        let mut rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
+        rows.sort_by_key(|row| row.began_at);
         let read = rows.into_iter().map(|row| {
-            let backup = self.required("backup", read(row.began_at.into(), &row.state, [row.znodes, row.bytes, row.denied], row.why))?;
+            let backup = self.required("backup", row.backup())?;
             Ok((EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.span, backup))
         });
         read.collect()
     }
 
-    /// When those were begun that come before the newest whole ones.
-    pub async fn old_backups(&self, name: &EnsembleName, kept: u32) -> Result<Vec<Timestamp>> {
-        let rows = sqlx::query!(
-            "select began_at from backup where cluster = $1 and namespace = $2 and ensemble = $3 and span <=
-                (select span from backup where cluster = $1 and namespace = $2 and ensemble = $3 and state = 'done'
-                 order by span desc offset $4 limit 1)
-             order by span",
+    /// Notes that the backup after this one was much smaller.
+    pub async fn mark_backup_before_drop(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
+        let row = sqlx::query!(
+            "update backup set precedes_drop = true where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
-            i64::from(kept),
+            at.to_datetime(),
         );
-        let rows = ask("find old backups", rows.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| row.began_at.into()).collect())
+        ask("protect a backup from retention", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Forgets one whose file is gone.
@@ -140,7 +140,25 @@ pub(super) fn state_of(state: &str, why: Option<String>) -> Result<BackupState> 
     }
 }
 
-fn read(at: Timestamp, state: &str, counts: [i64; 3], why: Option<String>) -> Result<Backup> {
-    let [znodes, bytes, denied] = counts.map(i64::cast_unsigned);
-    Ok(Backup { at, state: state_of(state, why)?, znodes, bytes, denied })
+struct Row {
+    cluster: String,
+    namespace: String,
+    ensemble: String,
+    span: i64,
+    began_at: OffsetDateTime,
+    state: String,
+    znodes: i64,
+    bytes: i64,
+    denied: i64,
+    hidden_digests: i64,
+    precedes_drop: bool,
+    why: Option<String>,
+}
+
+impl Row {
+    fn backup(&self) -> Result<Backup> {
+        let [znodes, bytes, denied, hidden_digests] = [self.znodes, self.bytes, self.denied, self.hidden_digests].map(i64::cast_unsigned);
+        let state = state_of(&self.state, self.why.clone())?;
+        Ok(Backup { at: self.began_at.into(), state, znodes, bytes, denied, hidden_digests, precedes_drop: self.precedes_drop })
+    }
 }

@@ -1,5 +1,7 @@
 //! Backups of znodes: made by themselves, once for all replicas, and good for a restore.
 
+mod gaps;
+
 use std::fs;
 
 use app::model::{
@@ -90,7 +92,7 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
     let name = EnsembleName::new("alpha", "orders", "zk");
     let at = |minutes: i64| Timestamp::from_ms(1_795_442_537_000 + minutes * 60_000);
     let claim = |span, minutes| Claim { name: name.clone(), span, at: at(minutes) };
-    let backup = |state, minutes| Backup { at: at(minutes), state, znodes: 4, bytes: 200, denied: 0 };
+    let backup = |state, minutes| Backup { state, znodes: 4, bytes: 200, ..Backup::begun(at(minutes)) };
     let begun = async |span, minutes| store.begin_backup(&claim(span, minutes), at(minutes - 10)).await.unwrap();
     assert_eq!([begun(1, 0).await, begun(1, 1).await, begun(1, 11).await], [true, false, true]);
     let noted = async |span, minutes, state| store.note_backup(&claim(span, minutes), at(minutes), &backup(state, minutes)).await.unwrap();
@@ -102,7 +104,7 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
     for span in 2..=4 {
         assert!(begun(span, span * 100).await && noted(span, span * 100, BackupState::Done).await);
     }
-    assert_eq!(store.old_backups(&name, 2).await.unwrap(), [at(22), at(200)]);
+    assert_eq!(store.backups(&name).await.unwrap().iter().map(|kept| kept.at).collect::<Vec<_>>(), [at(400), at(300), at(200), at(22)]);
     for old in [at(22), at(200)] {
         store.forget_backup(&name, old).await.unwrap();
     }

@@ -17,9 +17,23 @@ pub struct Backup {
     pub bytes: u64,
     /// Znodes whose ACL kept them back, each with everything below it.
     pub denied: u64,
+    /// Znodes whose ACL has digests that were hidden. They can be restored only with a substitute ACL.
+    pub hidden_digests: u64,
+    /// Whether the next backup was much smaller, so that retention keeps this one.
+    pub precedes_drop: bool,
 }
 
 impl Backup {
+    /// A backup that has just begun.
+    pub const fn begun(at: Timestamp) -> Self {
+        Self { at, state: BackupState::Running, znodes: 0, bytes: 0, denied: 0, hidden_digests: 0, precedes_drop: false }
+    }
+
+    /// Whether it is done, and no ACL kept anything back.
+    pub fn is_complete(&self) -> bool {
+        self.state == BackupState::Done && self.denied == 0 && self.hidden_digests == 0
+    }
+
     /// The name of its file: no colon, which other systems do not take.
     pub fn file(at: Timestamp) -> String {
         at.rfc3339().replace([':', '-'], "") + ".jsonl.gz"
@@ -32,7 +46,7 @@ impl Backup {
 pub enum BackupState {
     /// It is being made.
     Running,
-    /// It is whole.
+    /// Its file is there, or its znodes are written.
     Done,
     /// There is none, and why.
     Failed { why: String },
@@ -57,7 +71,7 @@ impl BackupState {
 /// What an ensemble's page says of them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Backups {
-    /// The newest whole one.
+    /// The newest one that is done.
     pub last: Option<Backup>,
     /// A newer one that failed.
     pub failed: Option<Backup>,

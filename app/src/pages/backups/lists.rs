@@ -29,11 +29,12 @@ fn backup(page: &BackupsPage, backup: &Backup) -> AnyView {
     let (file, at, now) = (routes::backup(&page.ensemble, backup.at).to_string(), backup.at, page.read_at);
     let file = (page.can_manage && backup.state == BackupState::Done)
         .then(|| view! { <a class="btn s" rel="external" download="" href=file>{w.download}</a> });
+    let kept = backup.precedes_drop.then(|| view! { <p class="soft">{words().backups.precedes_drop}</p> });
     let said = backup.state.why().map_or_else(|| (w.backup_is)(backup), str::to_owned);
     view! {
         <li>
-            {state(&backup.state, backup.denied)}
-            <div><p>{at.exact()}<span class="dim">" · "<Ago at now/></span></p><p class="soft">{said}</p></div>
+            {state(&backup.state, backup.is_complete())}
+            <div><p>{at.exact()}<span class="dim">" · "<Ago at now/></span></p><p class="soft">{said}</p>{kept}</div>
             {file}
         </li>
     }
@@ -56,7 +57,7 @@ fn restore(page: &BackupsPage, restore: &Restore, address: Option<String>) -> An
     });
     view! {
         <li>
-            {state(&restore.state, restore.different)}
+            {state(&restore.state, restore.different == 0)}
             <div>
                 <p><a href=routes::ensemble(&restore.into).to_string()>{restore.into.to_string()}</a><span class="dim">" · "<Ago at=restore.at now=page.read_at/></span></p>
                 <p>{(w.result)(restore)}</p>
@@ -68,12 +69,14 @@ fn restore(page: &BackupsPage, restore: &Restore, address: Option<String>) -> An
     .into_any()
 }
 
-fn state(state: &BackupState, flaws: u64) -> AnyView {
+fn state(state: &BackupState, is_complete: bool) -> AnyView {
     let shape = match state {
         BackupState::Running => Shape::Busy,
-        BackupState::Done if flaws == 0 => Shape::Ok,
+        BackupState::Done if is_complete => Shape::Ok,
         BackupState::Done => Shape::Warn,
         BackupState::Failed { .. } => Shape::Down,
     };
-    view! { <Badge shape word=(words().backups.state)(state)/> }.into_any()
+    let w = &words().backups;
+    let word = if shape == Shape::Warn { w.incomplete } else { (w.state)(state) };
+    view! { <Badge shape word/> }.into_any()
 }

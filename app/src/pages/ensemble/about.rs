@@ -72,7 +72,8 @@ fn LastBackup(name: EnsembleName, backups: Backups, now: Timestamp) -> impl Into
     let last = backups.last.map(|last| {
         let file = routes::backup(&name, last.at).to_string();
         let file = backups.can_download.then(|| view! { " " <a rel="external" download="" href=file>{w.download}</a> });
-        view! { <Ago at=last.at now/> ", " {(w.backup_is)(&last)} {file} }
+        let mark = (!last.is_complete()).then(|| view! { <Mark shape=Shape::Warn/> " " });
+        view! { {mark} <Ago at=last.at now/> ", " {(w.backup_is)(&last)} {file} }
     });
     let failed = backups.failed.and_then(|failed| if let BackupState::Failed { why } = failed.state { Some(why) } else { None });
     let failed = failed.map(|why| view! { <br/> <Mark shape=Shape::Warn/> " " {(w.backup_failed)(&why)} });

@@ -67,7 +67,12 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     backup_is: |backup| {
         let denied =
             if backup.denied == 0 { String::new() } else { format!("; ACLs kept back {}", count(backup.denied, "branch", "branches")) };
-        format!("{}, {}{denied}", count(backup.znodes, "znode", "znodes"), bytes(backup.bytes))
+        let hidden = if backup.hidden_digests == 0 {
+            String::new()
+        } else {
+            format!("; digests are hidden in {}", count(backup.hidden_digests, "ACL", "ACLs"))
+        };
+        format!("{}, {}{denied}{hidden}", count(backup.znodes, "znode", "znodes"), bytes(backup.bytes))
     },
     backup_failed: |why| format!("The last attempt failed: {why}"),
     download: "Download",

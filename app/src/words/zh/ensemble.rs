@@ -67,7 +67,12 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     no_backup: "尚无",
     backup_is: |backup| {
         let denied = if backup.denied == 0 { String::new() } else { format!("；ACL 阻止读取 {}", count(backup.denied, "个分支")) };
-        format!("{}，{}{denied}", count(backup.znodes, "个 znode"), bytes(backup.bytes))
+        let hidden = if backup.hidden_digests == 0 {
+            String::new()
+        } else {
+            format!("；{}的摘要被隐藏", count(backup.hidden_digests, "个节点"))
+        };
+        format!("{}，{}{denied}{hidden}", count(backup.znodes, "个 znode"), bytes(backup.bytes))
     },
     backup_failed: |why| format!("最近一次尝试失败：{why}"),
     download: "下载",

@@ -17,7 +17,7 @@ use hyper::body::Bytes;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-use super::{blocked, key, state_after};
+use super::{blocked, file::Records, key, retention, state_after};
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -50,7 +50,7 @@ impl Services {
             return Err(blocked(BackupObstacle::Running));
         }
         let number = self.store.begin_audit(&AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).on(name)).await?;
-        let (services, backup) = (self.clone(), begun(&claim));
+        let (services, backup) = (self.clone(), Backup::begun(at));
         self.carry_out(cx, number, async move { services.make_backup(&claim).await }, |(), now| AuditOutcome::done(now));
         Ok(backup)
     }
@@ -64,10 +64,13 @@ impl Services {
 
     async fn make_backup(&self, claim: &Claim) -> Result<()> {
         let (export, packed) = (Export::of(claim.name.clone()), Some(GzEncoder::new(Vec::new(), Compression::default())));
-        let mut packing = Packing { services: self, claim, export, packed, backup: begun(claim), signed: Instant::now() };
+        let mut packing = Packing { services: self, claim, export, packed, backup: Backup::begun(claim.at), signed: Instant::now() };
         let content = stream::try_unfold(&mut packing, |packing| async { Ok(packing.next().await?.map(|bytes| (bytes, packing))) }).boxed();
         let written = self.archive()?.put(&key(&claim.name, claim.at), content).await;
-        let written = written.map_err(|error| Error::internal("could not write the backup").because(error));
+        let written = match written {
+            Ok(()) => packing.verify().await,
+            Err(error) => Err(Error::internal("could not write the backup").because(error)),
+        };
         let backup = Backup { state: state_after(&written), ..packing.backup };
         self.store.note_backup(claim, self.clock.now(), &backup).await?;
         if let Some(error) = backup.state.why() {
@@ -83,16 +86,16 @@ impl Services {
 
     /// One whose file stays is not forgotten, and so is tried again after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
-        for at in self.store.old_backups(name, self.config.backup.keep.into()).await? {
+        let keep = self.config.backup.keep.into();
+        for at in retention::before_drops(&self.store.backups(name).await?, keep) {
+            self.store.mark_backup_before_drop(name, at).await?;
+        }
+        for at in retention::expired(&self.store.backups(name).await?, keep) {
             self.archive()?.remove(&key(name, at)).await.map_err(|error| Error::internal("could not remove a file").because(error))?;
             self.store.forget_backup(name, at).await?;
         }
         Ok(())
     }
-}
-
-const fn begun(claim: &Claim) -> Backup {
-    Backup { at: claim.at, state: BackupState::Running, znodes: 0, bytes: 0, denied: 0 }
 }
 
 struct Packing<'a> {
@@ -114,10 +117,39 @@ impl Packing<'_> {
                 piece.records.iter().try_for_each(|record| packed.write_all(record.line().as_bytes()))?;
                 self.backup.znodes += piece.records.len() as u64;
                 self.backup.denied += piece.denied.len() as u64;
+                self.backup.hidden_digests += piece.records.iter().filter(|record| record.has_hidden_digests()).count() as u64;
                 std::mem::take(self.packed.insert(packed).get_mut())
             }
         };
         self.backup.bytes += bytes.len() as u64;
+        self.report_progress().await?;
+        Ok(Some(bytes.into()))
+    }
+
+    /// Reads the stored file as a restore would. One that fails is removed.
+    async fn verify(&mut self) -> Result<()> {
+        let Err(error) = self.read_back().await else { return Ok(()) };
+        if let Err(error) = self.services.archive()?.remove(&key(&self.claim.name, self.claim.at)).await {
+            warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
+        }
+        Err(Error::internal("could not read the backup back").because(error))
+    }
+
+    async fn read_back(&mut self) -> io::Result<()> {
+        let mut file = Records::of(self.services.backup_content(&self.claim.name, self.claim.at).await.map_err(io::Error::other)?);
+        let mut znodes = 0;
+        while let Some(records) = file.next().await? {
+            znodes += records.len() as u64;
+            self.report_progress().await?;
+        }
+        if znodes == self.backup.znodes {
+            Ok(())
+        } else {
+            Err(io::Error::other(format!("it has {znodes} of {} znodes", self.backup.znodes)))
+        }
+    }
+
+    async fn report_progress(&mut self) -> io::Result<()> {
         if self.signed.elapsed() > SIGN {
             // A database that is away for a moment does not end it.
             if !self.services.store.note_backup(self.claim, self.services.clock.now(), &self.backup).await.unwrap_or(true) {
@@ -125,6 +157,6 @@ impl Packing<'_> {
             }
             self.signed = Instant::now();
         }
-        Ok(Some(bytes.into()))
+        Ok(())
     }
 }

@@ -118,7 +118,7 @@ impl Services {
             counters.extend(record.counter().filter(|_| !matches!(there, There::Kept)));
             match there {
                 There::Same => imported.same += 1,
-                There::Missing if record.acl.iter().any(Acl::is_masked) => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
+                There::Missing if record.has_hidden_digests() => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
                 // An export may have such entries, left over from a mistake. A file in which one is the only way in has a typed password.
                 There::Missing if record.acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, &session, &record.acl) => {
                     return Err(invalid((Field::Acl, FieldFault::Znode(ZnodeFault::NotADigest))));

@@ -45,6 +45,11 @@ impl Record {
         self.data.as_deref().unwrap_or_default()
     }
 
+    /// Whether its ACL lacks digests, so that it can't be created as it was.
+    pub fn has_hidden_digests(&self) -> bool {
+        self.acl.iter().any(Acl::is_masked)
+    }
+
     /// Returns its sequence counter, unless that is 0.
     pub fn counter(&self) -> Option<Counter> {
         (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })

@@ -74,7 +74,7 @@ async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &
     let bytes = fs::copy(repository(FILE), file).unwrap();
     let claim = Claim { name: name.clone(), span: 0, at };
     assert!(database.store.begin_backup(&claim, at).await.unwrap());
-    let backup = Backup { at, state: BackupState::Done, znodes: ZNODES as u64, bytes, denied: 0 };
+    let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::begun(at) };
     assert!(database.store.note_backup(&claim, at, &backup).await.unwrap());
 }
 

@@ -4,26 +4,45 @@ use utoipa::ToSchema;
 
 /// A copy of an ensemble's znodes.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "znodes": 12345, "bytes": 418000, "denied": 0, "error": null}))]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "complete": true, "znodes": 12345, "bytes": 418000, "denied": 0,
+    "hiddenDigests": 0, "precedesDrop": false, "error": null}))]
 pub struct Backup {
     /// When it was begun; by this it is downloaded.
     #[schema(format = DateTime)]
     pub at: String,
     /// `running`, `done` or `failed`.
     pub state: &'static str,
+    /// Whether it is done, without denied branches or hidden digests.
+    pub complete: bool,
     pub znodes: u64,
     /// The size of its file.
     pub bytes: u64,
     /// Znodes whose ACL kept them back, each with everything below it.
     pub denied: u64,
+    /// Znodes whose ACL has hidden digests. Restoring them needs `substituteAcl`.
+    pub hidden_digests: u64,
+    /// Whether retention keeps it because the next backup was much smaller.
+    pub precedes_drop: bool,
     /// Why it failed.
     pub error: Option<String>,
 }
 
 impl From<backup::Backup> for Backup {
     fn from(backup: backup::Backup) -> Self {
-        let backup::Backup { at, state, znodes, bytes, denied } = backup;
-        Self { at: at.rfc3339(), state: state.key(), znodes, bytes, denied, error: state.why().map(str::to_owned) }
+        let complete = backup.is_complete();
+        let backup::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop } = backup;
+        Self {
+            at: at.rfc3339(),
+            state: state.key(),
+            complete,
+            znodes,
+            bytes,
+            denied,
+            hidden_digests,
+            precedes_drop,
+            error: state.why().map(str::to_owned),
+        }
     }
 }
 

@@ -1,0 +1,84 @@
+//! Which backups are removed. A series of empty or incomplete ones must never push out the last good one.
+
+use std::cmp::Reverse;
+
+use app::model::{
+    Timestamp,
+    backup::{Backup, BackupState},
+};
+
+/// Smaller files vary too much for their size to mean anything.
+const MIN_COMPARED_BYTES: u64 = 4_096;
+
+/// Returns the unmarked backups whose successor has at most half their znodes or bytes, or more denied branches. `all` is newest first.
+///
+/// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one before them are still neighbours.
+pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
+    let done: Vec<&Backup> = all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
+    let is_drop = |newer: &Backup, older: &Backup| {
+        (older.znodes > 1 && newer.znodes * 2 <= older.znodes)
+            || (older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes)
+            || newer.denied > older.denied
+    };
+    done.windows(2).filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1])).map(|pair| pair[1].at).collect()
+}
+
+/// Returns the backups to remove. `all` is newest first.
+///
+/// Beside the newest `keep`, these stay: the newest complete one, and of those before a drop the newest `keep` and the largest.
+pub fn expired(all: &[Backup], keep: usize) -> Vec<Timestamp> {
+    let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
+    let Some(first_old) = done().nth(keep) else { return Vec::new() };
+    let before_drop = || done().filter(|backup| backup.precedes_drop);
+    let largest = before_drop().min_by_key(|backup| Reverse(backup.znodes));
+    let protected = before_drop().take(keep).chain(largest).chain(done().find(|backup| backup.is_complete()));
+    let protected: Vec<Timestamp> = protected.map(|backup| backup.at).collect();
+    let old = all.iter().filter(|backup| backup.at <= first_old.at && backup.state != BackupState::Running);
+    old.map(|backup| backup.at).filter(|at| !protected.contains(at)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Makes backups with these numbers of znodes and hidden digests, keeping two. Returns the positions of those that are left.
+    fn left_after(series: &[(u64, u64)]) -> Vec<i64> {
+        let mut all: Vec<Backup> = Vec::new();
+        for (position, &(znodes, hidden_digests)) in (0..).zip(series) {
+            all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::begun(Timestamp::from_ms(position)) });
+            let marked = before_drops(&all, 2);
+            all.iter_mut().for_each(|backup| backup.precedes_drop |= marked.contains(&backup.at));
+            let expired = expired(&all, 2);
+            all.retain(|backup| !expired.contains(&backup.at));
+        }
+        all.iter().rev().map(|backup| backup.at.ms()).collect()
+    }
+
+    fn sizes(znodes: &[u64]) -> Vec<(u64, u64)> {
+        znodes.iter().map(|znodes| (*znodes, 0)).collect()
+    }
+
+    #[test]
+    fn steady_or_slowly_shrinking_ensemble_keeps_the_newest() {
+        assert_eq!(left_after(&sizes(&[100, 90, 70, 50, 40, 30])), [4, 5]);
+        assert_eq!(left_after(&sizes(&[1, 1, 1, 1])), [2, 3]);
+    }
+
+    #[test]
+    fn last_backup_before_a_drop_stays_also_after_the_ensemble_grew_again() {
+        assert_eq!(left_after(&sizes(&[100, 100, 1, 1, 1, 1])), [1, 4, 5]);
+        assert_eq!(left_after(&sizes(&[100, 1, 200, 200, 200])), [0, 3, 4]);
+    }
+
+    #[test]
+    fn repeated_drops_keep_a_limited_number_with_the_largest() {
+        assert_eq!(left_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])), [0, 6, 8, 10, 11]);
+    }
+
+    #[test]
+    fn last_complete_backup_stays_until_there_is_another() {
+        let incomplete = [(50, 0), (50, 0), (50, 1), (50, 1), (50, 1)];
+        assert_eq!(left_after(&incomplete), [1, 3, 4]);
+        assert_eq!(left_after(&[&incomplete[..], &[(50, 0)]].concat()), [4, 5]);
+    }
+}
