@@ -28,6 +28,12 @@ pub struct BackupsWords {
     /// The backup's time, and who asked.
     pub of: fn(&str, &str) -> String,
     pub result: fn(&Restore) -> String,
+    pub denied: fn(u64) -> String,
+    pub substituted: fn(u64) -> String,
+    pub no_counters: &'static str,
+    pub ledgers: [&'static str; 2],
+    pub substitute: &'static str,
+    pub substitute_hint: &'static str,
     pub compare: &'static str,
     pub switch: &'static str,
 }

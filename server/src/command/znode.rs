@@ -190,6 +190,9 @@ pub enum Znodes {
         /// The backup's time, as shown by `backups`. Without it, the newest.
         #[arg(long)]
         at: Option<String>,
+        /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+        #[arg(long, value_name = "ENTRY")]
+        substitute_acl: Vec<String>,
         /// The reason, kept in the audit.
         #[arg(long, default_value = "")]
         reason: String,
@@ -213,6 +216,9 @@ pub struct Importing {
     /// Replace the data of existing znodes.
     #[arg(long)]
     pub replace: bool,
+    /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+    #[arg(long, value_name = "ENTRY")]
+    pub substitute_acl: Vec<String>,
     /// Show what would be done, without doing it.
     #[arg(long)]
     pub dry_run: bool,

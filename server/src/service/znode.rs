@@ -15,6 +15,7 @@ mod levels;
 mod opened;
 mod piece;
 mod queue;
+mod restore;
 mod route;
 mod search;
 mod shown;
@@ -37,11 +38,11 @@ use app::{
 
 use futures::{StreamExt, TryStreamExt, stream};
 
-pub(super) use self::search::wanted;
+pub(super) use self::{restore::RestoreTarget, search::wanted};
 pub use change::{Changed, Confirmed, invalid, is_of_clients};
 pub use export::Export;
 pub use follow::Following;
-pub use import::{FILE, Imported};
+pub use import::{FILE, Imported, substitute_acl};
 pub use piece::{Piece, Record};
 
 use self::trouble::Trouble;

@@ -1,6 +1,11 @@
 //! Restores of backups, and how far they are.
 
-use app::model::{EnsembleName, access::Scope, backup::Restore};
+use app::model::{
+    EnsembleName,
+    access::Scope,
+    backup::{Restore, RestoreGaps},
+    znode::ZnodePath,
+};
 
 use super::{Error, Result, Store, backup::state_of, error::ask, storable};
 
@@ -10,10 +15,14 @@ const LISTED: i64 = 20;
 impl Store {
     /// Keeps a restore of an ensemble's backup as it is now.
     pub async fn note_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<()> {
+        let gaps = &restore.gaps;
+        let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
         let row = sqlx::query!(
-            "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, written, same, different, why)
-             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-             on conflict (number) do update set alive_at = $8, state = $9, written = $10, same = $11, different = $12, why = $13",
+            "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, written, same, different, why,
+                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers)
+             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
+             on conflict (number) do update set alive_at = $8, state = $9, written = $10, same = $11, different = $12, why = $13,
+                 substituted = $15, has_counters = $16, counters_behind = $17, parents_behind = $18, has_ledgers = $19",
             restore.number,
             name.cluster,
             name.namespace,
@@ -27,6 +36,12 @@ impl Store {
             restore.same.cast_signed(),
             restore.different.cast_signed(),
             restore.state.why().map(|why| storable(why, 300)),
+            gaps.denied.cast_signed(),
+            gaps.substituted.cast_signed(),
+            gaps.has_counters,
+            gaps.counters_behind.cast_signed(),
+            &parents_behind,
+            restore.has_ledgers,
         );
         ask("say how far a restore is", row.execute(&self.pool)).await.map(drop)
     }
@@ -34,8 +49,9 @@ impl Store {
     /// The newest restores of an ensemble's backups.
     pub async fn restores(&self, name: &EnsembleName) -> Result<Vec<Restore>> {
         let rows = sqlx::query!(
-            "select number, backup_at, target, actor, alive_at, state, written, same, different, why from restore
-             where cluster = $1 and namespace = $2 and ensemble = $3 order by number desc limit $4",
+            "select number, backup_at, target, actor, alive_at, state, written, same, different, why,
+                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers
+             from restore where cluster = $1 and namespace = $2 and ensemble = $3 order by number desc limit $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -48,7 +64,23 @@ impl Store {
             };
             let [written, same, different] = [row.written, row.same, row.different].map(i64::cast_unsigned);
             let (backup_at, at, state) = (row.backup_at.into(), row.alive_at.into(), state_of(&row.state, row.why)?);
-            Ok(Restore { number: row.number, backup_at, into, actor: row.actor, at, state, written, same, different })
+            let [denied, substituted, counters_behind] = [row.denied, row.substituted, row.counters_behind].map(i64::cast_unsigned);
+            let parse = |path: String| ZnodePath::parse(&path).map_err(|_| Error::Unreadable { what: "a path", value: path });
+            let parents_behind = row.parents_behind.into_iter().map(parse).collect::<Result<_>>()?;
+            let gaps = RestoreGaps { denied, substituted, has_counters: row.has_counters, counters_behind, parents_behind };
+            Ok(Restore {
+                number: row.number,
+                backup_at,
+                into,
+                actor: row.actor,
+                at,
+                state,
+                written,
+                same,
+                different,
+                gaps,
+                has_ledgers: row.has_ledgers,
+            })
         });
         self.all_or_error("restore", read)
     }

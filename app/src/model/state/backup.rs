@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{EnsembleName, Timestamp};
+use crate::model::{EnsembleName, Timestamp, znode::ZnodePath};
 
 /// One of them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -100,6 +100,31 @@ pub struct Restore {
     pub same: u64,
     /// Those that were missing then, or held other data.
     pub different: u64,
+    pub gaps: RestoreGaps,
+    /// Whether the backup holds BookKeeper's metadata. Bookies delete the ledgers that it doesn't list.
+    pub has_ledgers: bool,
+}
+
+/// How a restored ensemble differs from the original, beside the data of its znodes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoreGaps {
+    /// Branches that the backup lacks.
+    pub denied: u64,
+    /// Znodes that got a substitute ACL.
+    pub substituted: u64,
+    /// Whether the backup records sequence counters.
+    pub has_counters: bool,
+    /// Parents whose counters could not be advanced.
+    pub counters_behind: u64,
+    /// The first of them.
+    pub parents_behind: Vec<ZnodePath>,
+}
+
+impl Restore {
+    /// Whether the ensemble is known to hold all that the original held, so that clients can switch to it.
+    pub fn is_identical(&self) -> bool {
+        self.state == BackupState::Done && self.different == 0 && self.gaps == RestoreGaps { has_counters: true, ..RestoreGaps::default() }
+    }
 }
 
 /// A restore as it is asked for.
@@ -110,6 +135,8 @@ pub struct RestoreForm {
     pub at: String,
     /// `cluster/namespace/name`.
     pub into: String,
+    /// ACL entries that replace hidden digests.
+    pub acl: String,
     /// Why.
     pub reason: String,
 }
@@ -130,6 +157,8 @@ pub enum BackupObstacle {
     NoTarget,
     /// It has znodes.
     NotEmpty,
+    /// The backup has hidden digests, and no substitute ACL was given.
+    NeedsAcl,
     /// No member of 3.9 or newer answers at its AdminServer.
     NoSnapshots,
     /// The servers have the command turned off.

@@ -7,8 +7,9 @@ use crate::{
         backup::{Backup, BackupState, Restore},
         page::{BackupsPage, CompareQuery},
     },
+    parts::counters_behind,
     routes,
-    ui::{Ago, Badge, Empty, IconName, Panel, Shape},
+    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
     words::words,
 };
 
@@ -52,21 +53,36 @@ fn restore(page: &BackupsPage, restore: &Restore, address: Option<String>) -> An
     let w = &words().backups;
     let compare =
         routes::compare_znodes(&page.ensemble, &CompareQuery { with: restore.into.to_string(), ..CompareQuery::default() }).to_string();
-    let next = address.filter(|_| restore.state == BackupState::Done && restore.into != page.ensemble).map(|address| {
-        view! { <p class="soft">{w.switch}" "<span class="mono">{address}</span></p><a class="btn s" href=compare>{w.compare}</a> }
-    });
+    let is_done = restore.state == BackupState::Done;
+    let switch = address.filter(|_| restore.is_identical() && restore.into != page.ensemble);
+    let switch = switch.map(|address| view! { <p class="soft">{w.switch}" "<span class="mono">{address}</span></p> });
+    let compare = (is_done && restore.into != page.ensemble).then(|| view! { <a class="btn s" href=compare>{w.compare}</a> });
     view! {
         <li>
-            {state(&restore.state, restore.different == 0)}
+            {state(&restore.state, restore.is_identical())}
             <div>
                 <p><a href=routes::ensemble(&restore.into).to_string()>{restore.into.to_string()}</a><span class="dim">" · "<Ago at=restore.at now=page.read_at/></span></p>
                 <p>{(w.result)(restore)}</p>
                 <p class="soft">{(w.of)(&restore.backup_at.exact(), &restore.actor)}</p>
-                {next}
+                {is_done.then(|| gaps(restore))}
+                {switch}
+                {compare}
             </div>
         </li>
     }
     .into_any()
+}
+
+fn gaps(restore: &Restore) -> AnyView {
+    let (w, gaps) = (&words().backups, &restore.gaps);
+    let sentences = [
+        (gaps.denied > 0).then(|| (w.denied)(gaps.denied)),
+        (gaps.substituted > 0).then(|| (w.substituted)(gaps.substituted)),
+        (!gaps.has_counters).then(|| w.no_counters.to_owned()),
+    ];
+    let sentences = sentences.into_iter().flatten().map(|sentence| view! { <p>{sentence}</p> }).collect_view();
+    let ledgers = restore.has_ledgers.then(|| view! { <Note shape=Shape::Warn what=w.ledgers[0] so=w.ledgers[1]/> });
+    view! { {sentences}{counters_behind(&gaps.parents_behind, gaps.counters_behind)}{ledgers} }.into_any()
 }
 
 fn state(state: &BackupState, is_complete: bool) -> AnyView {

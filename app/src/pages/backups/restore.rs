@@ -3,7 +3,11 @@
 use leptos::prelude::*;
 
 use crate::{
-    model::{backup::BackupState, create::CreateForm, page::BackupsPage},
+    model::{
+        backup::{Backup, BackupState},
+        create::CreateForm,
+        page::BackupsPage,
+    },
     parts::ReasonField,
     routes,
     ui::{Choice, Field, Panel},
@@ -15,7 +19,12 @@ use crate::{
 pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
     let w = &words().backups;
     let whole = page.backups.iter().filter(|backup| backup.state == BackupState::Done);
-    let backups: Vec<Choice> = whole.map(|backup| Choice { value: backup.at.rfc3339(), label: backup.at.exact() }).collect();
+    let label = |backup: &Backup| format!("{} · {}", backup.at.exact(), (words().ensemble.backup_is)(backup));
+    let backups: Vec<Choice> = whole.map(|backup| Choice { value: backup.at.rfc3339(), label: label(backup) }).collect();
+    // Backups of 8ac5f9c don't count their hidden digests; a restore that meets them fails.
+    let may_need_acl = page.backups.iter().any(|backup| backup.hidden_digests > 0)
+        || page.restores.iter().any(|(restore, _)| restore.state.why().is_some());
+    let substitute = may_need_acl.then(|| view! { <Field name="acl" label=w.substitute value="" hint=w.substitute_hint rows=2/> });
     let newest = backups.first()?.value.clone();
     let beside = CreateForm { cluster: page.ensemble.cluster.clone(), namespace: page.ensemble.namespace.clone(), ..CreateForm::default() };
     let create = view! { <a class="btn" href=routes::create(&beside).to_string()>{w.create}</a> };
@@ -31,6 +40,7 @@ pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
                     <label for="into">{w.into}</label>
                     <select class="in" id="into" name="into" required=""><option value="">"–"</option>{targets}</select>
                 </div>
+                {substitute}
                 <ReasonField/>
                 <div class="row"><button class="btn primary">{w.restore}</button>{create}</div>
             </form>

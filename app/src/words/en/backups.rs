@@ -28,15 +28,24 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     restores: "Recent restores",
     of: |at, actor| format!("Backup of {at}, restored by {actor}"),
     result,
+    denied: |n| format!("The backup lacks {} that ACLs kept back.", count(n, "branch", "branches")),
+    substituted: |n| format!("{} got the substitute ACL.", count(n, "znode", "znodes")),
+    no_counters: "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
+    ledgers: ["This backup holds BookKeeper's metadata.", "Bookies that switch to it delete all ledgers that are newer than the backup."],
+    substitute: "Substitute ACL",
+    substitute_hint: "Only for a backup with hidden digests: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
     compare: "Compare with the original",
-    switch: "To switch, restart the clients with this address:",
+    switch: "Writes after the backup are lost. To switch, restart the clients with this address:",
 };
 
 fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count(n, "znode", "znodes");
     match &restore.state {
         BackupState::Running => format!("{} written, {} compared.", znodes(restore.written), znodes(restore.same + restore.different)),
-        BackupState::Done if restore.different == 0 => format!("Identical to the backup: {}.", znodes(restore.same)),
+        BackupState::Done if restore.is_identical() => format!("Identical to the backup: {}.", znodes(restore.same)),
+        BackupState::Done if restore.different == 0 => {
+            format!("Restored {}, but not everything is as in the original.", znodes(restore.same))
+        }
         BackupState::Done => format!("Different from the backup: {}. Identical: {}.", znodes(restore.different), znodes(restore.same)),
         BackupState::Failed { why } => format!("Stopped after {}: {why}. Restore it again to continue.", znodes(restore.written)),
     }
@@ -57,6 +66,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         BackupObstacle::NotEmpty => {
             ("The ensemble to restore into is not empty.", "Create a new ensemble, or download the backup and import it.")
         }
+        BackupObstacle::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
         BackupObstacle::NoSnapshots => {
             ("No member provided a snapshot.", "Snapshots need ZooKeeper 3.9 or newer with a reachable AdminServer.")
         }

@@ -192,9 +192,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             "They are new, or hold ephemeral, unreadable or too many znodes. Open them one by one.",
         ),
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper rejected the ACL of {path}."), "Check that the servers support its schemes."),
-        ZnodeObstacle::HiddenAcl => {
-            so(format!("The ACL of {path} can't be read completely."), "Menagerie lacks ADMIN permission there, so digests are hidden.")
-        }
+        ZnodeObstacle::HiddenAcl => so(
+            format!("The ACL of {path} can't be read completely."),
+            "Menagerie lacks ADMIN permission there, so digests are hidden. To import it, use --substitute-acl.",
+        ),
         ZnodeObstacle::LocksOut => so(
             format!("This ACL may lock Menagerie out of {path}."),
             "Without READ and ADMIN it can't undo this. Add an entry for one of its credentials, or confirm below.",

@@ -28,15 +28,22 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     restores: "最近的恢复",
     of: |at, actor| format!("{at} 的备份，由 {actor} 恢复"),
     result,
+    denied: |n| format!("备份缺少被 ACL 阻止读取的 {}。", count(n, "个分支")),
+    substituted: |n| format!("{} 使用了替代 ACL。", count(n, "个 znode")),
+    no_counters: "此备份没有顺序计数器，顺序节点的编号可能被重复使用。",
+    ledgers: ["此备份包含 BookKeeper 的元数据。", "切换到它的 bookie 会删除所有比备份新的 ledger。"],
+    substitute: "替代 ACL",
+    substitute_hint: "仅用于摘要被隐藏的备份：这些条目将取代它们。每行一条，例如 sasl:kafka:cdrwa。",
     compare: "与原集群比较",
-    switch: "如需切换，请使用此地址重启客户端：",
+    switch: "备份之后的写入不会恢复。如需切换，请使用此地址重启客户端：",
 };
 
 fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count(n, "个 znode");
     match &restore.state {
         BackupState::Running => format!("已写入 {}，已比较 {}。", znodes(restore.written), znodes(restore.same + restore.different)),
-        BackupState::Done if restore.different == 0 => format!("与备份一致：{}。", znodes(restore.same)),
+        BackupState::Done if restore.is_identical() => format!("与备份一致：{}。", znodes(restore.same)),
+        BackupState::Done if restore.different == 0 => format!("已恢复 {}，但与原集群不完全相同。", znodes(restore.same)),
         BackupState::Done => format!("{} 与备份不同，{} 一致。", znodes(restore.different), znodes(restore.same)),
         BackupState::Failed { why } => format!("写入 {} 后中断：{why}。再次恢复即可继续。", znodes(restore.written)),
     }
@@ -50,6 +57,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         BackupObstacle::Unreadable => ("无法读取备份文件。", "请运行 menagerie check 检查目录或存储桶。"),
         BackupObstacle::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
         BackupObstacle::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),
+        BackupObstacle::NeedsAcl => ("此备份的 ACL 中有摘要被隐藏。", "请提供替代 ACL 来取代它们。"),
         BackupObstacle::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9 或更高版本，且 AdminServer 可访问。"),
         BackupObstacle::SnapshotsOff => ("此集群已关闭快照。", "请改用备份，或先收紧 / 的 ACL，再设置 admin.snapshot.enabled=true。"),
         BackupObstacle::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),

@@ -97,8 +97,10 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
             }
             show(out, &import.finish().await?, table::imported)
         }
-        Znodes::Restore { ensemble, into, at, reason } => {
-            restore(remote, out, ensemble, &json!({ "into": into, "at": at.as_deref().unwrap_or_default(), "reason": reason })).await
+        Znodes::Restore { ensemble, into, at, substitute_acl, reason } => {
+            let wanted =
+                json!({ "into": into, "at": at.as_deref().unwrap_or_default(), "substituteAcl": substitute_acl, "reason": reason });
+            restore(remote, out, ensemble, &wanted).await
         }
         Znodes::Usage { ensemble, path } => {
             show(out, &remote.get(&below(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)

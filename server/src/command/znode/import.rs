@@ -88,7 +88,7 @@ impl<'a> Import<'a> {
 
     async fn send(&mut self, counters: &[Value]) -> Result<(), Failure> {
         let query: &[(&str, &str)] = if self.how.dry_run { &[("dryRun", "true")] } else { &[] };
-        let mut body = json!({ "replace": self.how.replace, "reason": self.how.reason, "counters": counters });
+        let mut body = json!({ "replace": self.how.replace, "reason": self.how.reason, "counters": counters, "substituteAcl": self.how.substitute_acl });
         (body["znodes"], self.bytes) = (std::mem::take(&mut self.piece).into(), 0);
         let done = self.remote.post(&self.address, query, &body).await?;
         for key in ["created", "replaced", "same", "conflicts"] {

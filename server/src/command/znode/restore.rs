@@ -8,12 +8,12 @@ use super::super::{
     Failure, Output,
     ask::{below, show},
     client::Remote,
-    table::{field, rows},
+    table::{counters_behind, field, rows},
 };
 
 const LOOK: Duration = Duration::from_millis(500);
 
-/// Asks for it and waits. It fails unless every znode is as in the backup.
+/// Asks for it and waits. It fails if a znode, a branch or a sequence counter is known to be missing.
 pub async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Value) -> Result<(), Failure> {
     let address = below(ensemble, &["restores"])?;
     let mut restore = remote.post(&address, &[], wanted).await?;
@@ -24,10 +24,36 @@ pub async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Valu
         restore = own.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))?;
     }
     let [into, same, different] = ["into", "same", "different"].map(|key| field(&restore, key));
-    show(out, &restore, |_| format!("{into}: {same} znodes as in the backup, {different} different"))?;
+    show(out, &restore, |_| {
+        format!("{into}: {same} znodes as in the backup, {different} different{}{}", warnings(&restore), counters_behind(&restore))
+    })?;
+    let failure = |text: String| Err(Failure::Failed(text));
     match restore["error"].as_str() {
-        Some(error) => Err(Failure::Failed(format!("the restore failed: {error}"))),
-        None if restore["different"] != 0 => Err(Failure::Failed("the restored znodes differ from the backup".into())),
+        Some(error) => failure(format!("the restore failed: {error}")),
+        None if restore["different"] != 0 => failure("the restored znodes differ from the backup".into()),
+        None if restore["denied"] != 0 => failure(format!("the backup is incomplete: ACLs kept back {} branches", restore["denied"])),
+        None if restore["countersBehindCount"] != 0 => {
+            failure(format!("the sequence counters of {} znodes start again: don't switch clients to it", restore["countersBehindCount"]))
+        }
         None => Ok(()),
     }
+}
+
+fn warnings(restore: &Value) -> String {
+    let substituted = format!("{} znodes have the substitute ACL", restore["substituted"]);
+    let warnings = [
+        (restore["substituted"] != 0, substituted.as_str()),
+        (restore["hasCounters"] == false, "this backup has no sequence counters, so numbers of sequential znodes may be used twice"),
+        (restore["hasLedgers"] == true, "BookKeeper deletes all ledgers newer than the backup if its bookies switch to this ensemble"),
+    ];
+    warnings
+        .into_iter()
+        .filter(|(applies, _)| *applies && restore["state"] == "done")
+        .map(|(_, text)| {
+            format!(
+                "
+warning: {text}"
+            )
+        })
+        .collect()
 }

@@ -30,7 +30,10 @@ use crate::{
     context::OpContext,
     error::{Error, Result},
     http::problem::Refusal,
-    service::{Services, znode::Record},
+    service::{
+        Services,
+        znode::{Record, substitute_acl},
+    },
 };
 
 /// Which tree, and where to go on.
@@ -104,7 +107,11 @@ pub(super) async fn import(
     Asked(mode): Asked<Mode>,
     Body(body): Body<ImportZnodes>,
 ) -> Result<Json<ZnodesImported>, Refusal> {
-    let records = body.znodes.into_iter().map(ZnodeRecord::read).collect::<Result<Vec<_>>>()?;
+    let mut records = body.znodes.into_iter().map(ZnodeRecord::read).collect::<Result<Vec<_>>>()?;
+    let substitute = substitute_acl(&body.substitute_acl.join("\n"))?;
+    for record in &mut records {
+        record.substitute_hidden_digests(&substitute);
+    }
     let wanted = (body.replace, body.reason.as_str(), mode.dry_run);
     let counters = body.counters.into_iter().map(ZnodeCounter::read).collect::<Result<Vec<_>>>()?;
     let name = address.into();

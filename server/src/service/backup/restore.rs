@@ -1,5 +1,6 @@
-//! Restoring a backup: only into an empty ensemble, so that it costs nobody's data and can be rehearsed any day. The file is read three times: to see that it is
-//! whole, to write its znodes, and to compare them with what the ensemble holds then.
+//! Restoring a backup: only into an empty ensemble, so that it costs nobody's data and can be rehearsed any day.
+
+mod passes;
 
 use std::sync::Arc;
 
@@ -7,31 +8,20 @@ use app::model::{
     EnsembleName, Verb,
     access::{Rights, Scope},
     audit::AuditAction,
-    backup::{BackupObstacle, BackupState, Restore, RestoreForm},
+    backup::{BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
 };
 use serde_json::json;
 
-use super::{
-    blocked,
-    file::{Records, unreadable},
-    state_after,
-};
+use super::{blocked, state_after};
 use crate::{
     context::OpContext,
     error::Result,
-    service::{Services, operation::checked},
+    service::{Services, operation::checked, znode::substitute_acl},
     store::{AuditIntent, AuditOutcome},
 };
 
 /// An empty ensemble counts ZooKeeper's own znodes, and those of its operator.
 const OF_AN_EMPTY_ONE: u64 = 7;
-
-#[derive(Clone, Copy)]
-enum Pass {
-    Check,
-    Write,
-    Compare,
-}
 
 impl Services {
     /// The newest restores of an ensemble's backups, as far as their ensembles may be seen.
@@ -44,10 +34,15 @@ impl Services {
     /// Begins a restore. One that failed is gone on with by asking for it again.
     pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
         cx.authorize(Verb::Admin, name)?;
-        let backup_at = self.find_backup(name, &form.at).await?.at;
+        let backup = self.find_backup(name, &form.at).await?;
+        let backup_at = backup.at;
         let Ok(Scope::Ensemble(into)) = form.into.trim().parse() else { return Err(blocked(BackupObstacle::NoTarget)) };
         cx.authorize(Verb::Admin, &into)?;
         let reason = checked(&form.reason)?;
+        let substitute = substitute_acl(&form.acl)?;
+        if backup.hidden_digests > 0 && substitute.is_empty() {
+            return Err(blocked(BackupObstacle::NeedsAcl));
+        }
         let is_empty = self.is_empty(cx, &into).await.map_err(|error| blocked(BackupObstacle::NoTarget).because(error))?;
         match self.store.restores(name).await?.into_iter().find(|earlier| earlier.into == into) {
             Some(earlier) if earlier.state == BackupState::Running => return Err(blocked(BackupObstacle::Running)),
@@ -68,36 +63,18 @@ impl Services {
             written: 0,
             same: 0,
             different: 0,
+            gaps: RestoreGaps { denied: backup.denied, ..RestoreGaps::default() },
+            has_ledgers: false,
         };
         self.store.note_restore(name, &begun).await?;
         let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), begun.clone());
         let act = async move {
-            let ended = services.restore(&actor, &name, &reason, &mut restore).await;
+            let ended = passes::run(&services, &actor, &name, &reason, &substitute, &mut restore).await;
             services.store.note_restore(&name, &Restore { state: state_after(&ended), at: services.clock.now(), ..restore }).await?;
             ended
         };
         self.carry_out(cx, number, act, |(), now| AuditOutcome::done(now));
         Ok(begun)
-    }
-
-    async fn restore(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, reason: &str, restore: &mut Restore) -> Result<()> {
-        for pass in [Pass::Check, Pass::Write, Pass::Compare] {
-            let mut file = Records::of(self.backup_content(name, restore.backup_at).await?);
-            while let Some(records) = file.next().await.map_err(unreadable)? {
-                match pass {
-                    Pass::Check => {}
-                    Pass::Write => restore.written += self.import_of_backup(cx, &restore.into, records, (reason, false)).await?.created,
-                    Pass::Compare => {
-                        let found = self.import_of_backup(cx, &restore.into, records, ("", true)).await?;
-                        restore.same += found.same;
-                        restore.different += found.created + found.conflicts;
-                    }
-                }
-                restore.at = self.clock.now();
-                self.store.note_restore(name, restore).await?;
-            }
-        }
-        Ok(())
     }
 
     /// Ensembles to offer: those that look empty, and those where a restore broke off.

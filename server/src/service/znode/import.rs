@@ -2,12 +2,11 @@
 
 use app::model::{
     EnsembleName, Verb, Zxid,
-    access::Rights,
     audit::AuditAction,
     create::{Field, FieldFault},
     page::ImportPage,
     znode::{Acl, ZnodePath},
-    znode_change::{ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle},
+    znode_change::{ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle, parse_acl},
 };
 use serde_json::json;
 
@@ -18,7 +17,6 @@ use super::{
     change::{Recorded, blocked, invalid, is_kept_from, is_of_clients},
     counters,
     piece::Record,
-    route::{OF_BACKUPS, everywhere},
 };
 use crate::{
     context::OpContext,
@@ -83,26 +81,12 @@ impl Services {
                 return Err(blocked(&record.path, ZnodeObstacle::Reserved));
             }
         }
-        self.import(cx, &cx.rights(), name, records, (replace, reason, dry_run)).await
-    }
-
-    /// Creates the missing znodes of a backup for an administrator, with the credentials that backups are made with.
-    pub(in crate::service) async fn import_of_backup(
-        self: &Arc<Self>,
-        cx: &OpContext,
-        name: &EnsembleName,
-        mut records: Vec<Record>,
-        (reason, dry_run): (&str, bool),
-    ) -> Result<Imported> {
-        cx.authorize(Verb::Admin, name)?;
-        records.retain(|record| is_of_clients(&record.path));
-        self.import(cx, &everywhere(OF_BACKUPS), name, records, (false, reason, dry_run)).await
+        self.import(cx, name, records, (replace, reason, dry_run)).await
     }
 
     async fn import(
         self: &Arc<Self>,
         cx: &OpContext,
-        rights: &Rights,
         name: &EnsembleName,
         records: Vec<Record>,
         (replace, reason, dry_run): (bool, &str, bool),
@@ -110,7 +94,7 @@ impl Services {
         self.status_of(name)?;
         let Some(first) = records.first().map(|record| record.path.clone()) else { return Ok(Imported::default()) };
         let reason = if dry_run { "" } else { checked(reason)? };
-        let session = self.session_for(rights, name).await.map_err(|error| Trouble::from(error).into_error(name, &first))?;
+        let session = self.session_of(cx, name, &first).await?;
         let there = there(&session, &records).await.map_err(|error| Trouble::from(error).into_error(name, &first))?;
         let (mut imported, mut writes) = (Imported::default(), Vec::new());
         let mut counters = Vec::new();
@@ -207,4 +191,11 @@ async fn there(session: &Session, records: &[Record]) -> Result<Vec<There>, Read
         Answer::Gone | Answer::Children(_) => Ok(There::Missing),
     };
     session.look_at(&paths, judge).await
+}
+
+/// Parses the entries that replace hidden digests; none if the text is empty.
+pub fn substitute_acl(text: &str) -> Result<Vec<Acl>> {
+    let wrong = |fault| invalid((Field::Acl, FieldFault::Znode(fault)));
+    let acl = parse_acl(text).map_err(wrong)?;
+    if acl.iter().any(Acl::is_masked) { Err(wrong(ZnodeFault::NotADigest)) } else { Ok(acl) }
 }

@@ -20,6 +20,9 @@ use crate::{
     zk::session::{Host, Hosts, NoSession, Opening, Session, Sessions},
 };
 
+/// A credential with its password.
+pub(super) type Login = (Credential, SecretString);
+
 /// Roles that have every credential between them.
 pub(super) const OF_BACKUPS: &[Role] = &[Role::Admin, Role::Editor];
 
@@ -36,6 +39,11 @@ impl Services {
 
     /// The same for whoever has these rights.
     pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName) -> Result<Session, NoSession> {
+        self.session_also_as(rights, name, None).await
+    }
+
+    /// The same, with one more login that isn't stored. Sessions with and without it are never shared.
+    pub(super) async fn session_also_as(&self, rights: &Rights, name: &EnsembleName, extra: Option<&Login>) -> Result<Session, NoSession> {
         let known = self.credentials.known();
         // Only ensembles that were made here have a super-user whose password is known.
         let has_super = self.present.observed(name).is_some_and(|observed| observed.super_secret.is_some());
@@ -47,22 +55,37 @@ impl Services {
             let narrowest = own.iter().copied().rfind(is_such).map(|sealed| &sealed.credential.id);
             own.retain(|sealed| !is_such(sealed) || Some(&sealed.credential.id) == narrowest);
         }
-        self.session_with(&self.browsing.sessions, name, own).await
+        self.session_with(&self.browsing.sessions, name, own, extra).await
     }
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
     pub(super) async fn spare_session(&self, sessions: &Sessions, name: &EnsembleName, like: &Session) -> Result<Session, NoSession> {
         let known = self.credentials.known();
-        self.session_with(sessions, name, known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id)).collect()).await
+        self.session_with(sessions, name, known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id)).collect(), None).await
     }
 
-    async fn session_with(&self, sessions: &Sessions, name: &EnsembleName, mut own: Vec<&Sealed>) -> Result<Session, NoSession> {
+    async fn session_with(
+        &self,
+        sessions: &Sessions,
+        name: &EnsembleName,
+        mut own: Vec<&Sealed>,
+        extra: Option<&Login>,
+    ) -> Result<Session, NoSession> {
         let by_tls = self.by_tls(name, &own);
         if !by_tls.is_used() {
             own.retain(|sealed| sealed.credential.scheme != Scheme::Tls);
         }
-        let known_as = own.iter().map(|sealed| sealed.credential.id.clone()).collect();
-        let open = async || Opening { hosts: self.hosts(name, &by_tls).await, logins: self.logins(name, &own).await };
+        let known_as = own
+            .iter()
+            .map(|sealed| &sealed.credential)
+            .chain(extra.map(|(credential, _)| credential))
+            .map(|credential| credential.id.clone())
+            .collect();
+        let open = async || {
+            let mut logins = self.logins(name, &own).await;
+            logins.extend(extra.cloned());
+            Opening { hosts: self.hosts(name, &by_tls).await, logins }
+        };
         sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
     }
 

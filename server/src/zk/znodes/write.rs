@@ -150,6 +150,23 @@ impl Session {
         Ok(())
     }
 
+    /// Returns whether the servers know the scheme of an entry, by creating and deleting a znode with it in one transaction.
+    pub async fn accepts_acl(&self, entry: &Acl) -> Result<bool, ReadError> {
+        let path = ZnodePath::root().child(&format!("menagerie-{:08x}", rand::random::<u32>()));
+        let create = Write::Create {
+            path: path.clone(),
+            data: None,
+            acl: vec![entry.clone()],
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: None,
+        };
+        let writes = [create, Write::Delete { path, version: 0, czxid: None }];
+        let tried = timeout(LIMIT, transaction(&self.client, &writes)).await.map_err(|_| ReadError::Lost(None))?;
+        // Any other refusal meets the real writes, too.
+        Ok(!matches!(tried, Err((_, Error::InvalidAcl))))
+    }
+
     /// Waits until this session's member has everything that the leader has committed.
     pub async fn catch_up(&self) -> Result<(), ReadError> {
         timeout(LIMIT, self.client.sync("/")).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning)

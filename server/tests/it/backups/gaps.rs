@@ -50,6 +50,14 @@ impl Source {
         Shell::new(&self.panel.url, &self.admin.secret).says(&[&["znodes", verb, &name], arguments].concat()).await
     }
 
+    /// Starts an empty ensemble, and returns it with its name.
+    async fn target(&self) -> (TestEnsemble, String) {
+        let target = TestEnsemble::plain(&test_cluster(), 1).await;
+        serves(&self.panel.panel.services, &target.name()).await;
+        let name = target.name().to_string();
+        (target, name)
+    }
+
     async fn page(&self) -> String {
         self.panel.get(&self.address()).await.text().await.unwrap()
     }
@@ -67,4 +75,72 @@ async fn empty_backups_do_not_push_out_the_last_one_with_data() {
     let kept = source.backups().await.remove(1);
     assert_eq!([&kept["at"], &kept["znodes"], &kept["precedesDrop"]], [&good["at"], &json!(11), &json!(true)]);
     assert_eq!(fs::read_dir(source.folder.path().join(source.ensemble.name().to_string())).unwrap().count(), 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn incomplete_backup_says_so_and_is_restored_with_a_substitute_acl() {
+    let tree = [
+        "zk.create('/shared', b'x', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])",
+        "zk.create('/closed', acl=[make_digest_acl('app', 'pw', all=True)])",
+    ];
+    let source = Source::with(&tree, &Shape::default()).await;
+    let backup = source.back_up().await;
+    assert_eq!([&backup["complete"], &backup["denied"], &backup["hiddenDigests"]], [&json!(false), &json!(1), &json!(1)]);
+    assert!(source.command("backups", &[]).await.1.contains("incomplete"));
+    assert!(source.page().await.contains("digests are hidden in 1 ACL"));
+    let services = &source.panel.panel.services;
+    services.refresh_backups().await.unwrap();
+    assert!(matches!(&services.last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
+
+    let (target, into) = source.target().await;
+    let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && said.contains("substitute ACL"), "{code} {said}");
+    let (code, said) = source.command("restore", &[&into, "--substitute-acl", "ip:10.0.0.0/8:cdrwa", "--reason", "x"]).await;
+    assert!(code == 1 && said.contains("kept back 1 branch"), "{code} {said}");
+    let read = "result = [zk.get('/shared')[0].decode()] + [f'{entry.id.id} {entry.perms}' for entry in zk.get_acls('/shared')[0]]";
+    assert_eq!(kazoo(&target.client_address().await, "/", &[read]).await, json!(["x", "anyone 1", "10.0.0.0/8 31"]));
+    let page = source.page().await;
+    assert!(page.contains("1 znode got the substitute ACL") && !page.contains("Identical") && !page.contains("To switch"), "{page}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_keeps_counters_null_data_and_narrow_acls() {
+    let tree = [
+        "for _ in range(40): zk.delete(zk.create('/blocks/block-', sequence=True, makepath=True))",
+        "zk.create('/null', None)",
+        "zk.create('/fixed/a/b ', b'x', makepath=True)",
+        "for path in ['/fixed/a', '/fixed']: zk.set_acls(path, [make_acl('world', 'anyone', read=True), make_acl('ip', '10.0.0.1')])",
+    ];
+    let source = Source::with(&tree, &Shape::default()).await;
+    assert_eq!(source.back_up().await["complete"], true);
+    let (target, into) = source.target().await;
+    assert_eq!(
+        source.command("restore", &[&into, "--reason", "x"]).await,
+        (0, format!("{into}: 6 znodes as in the backup, 0 different\n"))
+    );
+    let read = [
+        "result = [repr((zk.get(path)[0], zk.get_acls(path)[0], sorted(zk.get_children(path)))) for path in ['/', '/null', '/fixed', '/fixed/a', '/fixed/a/b ']]",
+        "result.append(zk.create('/blocks/block-', sequence=True))",
+    ];
+    let restored = kazoo(&target.client_address().await, "/", &read).await;
+    assert_eq!(restored, kazoo(&source.ensemble.client_address().await, "/", &read).await);
+    assert_eq!(restored[5], "/blocks/block-0000000040");
+    assert!(source.page().await.contains("Identical to the backup: 6 znodes."));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_writes_nothing_into_an_ensemble_that_cannot_hold_the_backup() {
+    let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";
+    let shape = Shape { zoo_cfg, max_buffer: Some(4_000_000), ..Shape::default() };
+    let source = Source::with(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &shape).await;
+    let (target, into) = source.target().await;
+    let secure =
+        ["zk.set('/large', b'')", "zk.create('/kafka', acl=[make_acl('world', 'anyone', read=True), make_acl('sasl', 'kafka', all=True)])"];
+    for (change, cause) in [(&[][..], "/large takes 1400"), (&secure[..], "rejects `sasl` ACLs")] {
+        kazoo(&source.ensemble.client_address().await, "/", change).await;
+        source.back_up().await;
+        let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
+        assert!(code == 1 && said.contains(cause), "{code} {said}");
+        assert_eq!(kazoo(&target.client_address().await, "/", &["result = zk.get_children('/')"]).await, json!(["zookeeper"]));
+    }
 }

@@ -62,7 +62,7 @@ async fn released_backup_is_restored_from_the_archive() {
 
     let shell = Shell::new(&panel.url, &program(&panel, "admin", "*").await.secret);
     let (code, output) = shell.says(&["znodes", "restore", &old.name().to_string(), &new.name().to_string(), "--reason", "test"]).await;
-    assert_eq!(code, 0, "{output}");
+    assert!(code == 0 && output.contains("has no sequence counters"), "{code} {output}");
     assert_holds_the_file(&new).await;
 }
 

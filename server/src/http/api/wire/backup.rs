@@ -48,7 +48,7 @@ impl From<backup::Backup> for Backup {
 
 /// Which backup is restored, and where.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"at": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "reason": "monthly rehearsal"}))]
 pub struct NewRestore {
     /// As in `listBackups`; without it the newest one.
@@ -56,12 +56,15 @@ pub struct NewRestore {
     at: String,
     /// An empty ensemble, as `cluster/namespace/name`.
     into: String,
+    /// Entries like `sasl:kafka:cdrwa`, which replace those whose digests the backup lacks.
+    #[serde(default)]
+    substitute_acl: Vec<String>,
     reason: String,
 }
 
 impl From<NewRestore> for RestoreForm {
-    fn from(NewRestore { at, into, reason }: NewRestore) -> Self {
-        Self { at, into, reason }
+    fn from(NewRestore { at, into, substitute_acl, reason }: NewRestore) -> Self {
+        Self { at, into, acl: substitute_acl.join("\n"), reason }
     }
 }
 
@@ -69,7 +72,8 @@ impl From<NewRestore> for RestoreForm {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 812, "backupAt": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "actor": "mei", "at": "2026-12-22T09:14:30Z",
-    "state": "done", "written": 12344, "same": 12345, "different": 0, "error": null}))]
+    "state": "done", "written": 12344, "same": 12345, "different": 0, "identical": true, "denied": 0, "substituted": 0, "hasCounters": true,
+    "countersBehindCount": 0, "countersBehind": [], "hasLedgers": false, "error": null}))]
 pub struct Restore {
     /// Its number in the audit.
     pub number: i64,
@@ -88,14 +92,47 @@ pub struct Restore {
     pub same: u64,
     /// Znodes that were missing then, or held other data.
     pub different: u64,
+    /// Whether the ensemble is known to hold all that the original held. Switch clients to it only then.
+    pub identical: bool,
+    /// Branches that the backup lacks.
+    pub denied: u64,
+    /// Znodes that got the substitute ACL.
+    pub substituted: u64,
+    /// Whether the backup records sequence counters; older ones don't.
+    pub has_counters: bool,
+    /// Parents whose sequence counters could not be advanced.
+    pub counters_behind_count: u64,
+    /// The first 20 of them.
+    pub counters_behind: Vec<String>,
+    /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer ledgers.
+    pub has_ledgers: bool,
     /// Why it failed.
     pub error: Option<String>,
 }
 
 impl From<backup::Restore> for Restore {
     fn from(restore: backup::Restore) -> Self {
-        let backup::Restore { number, backup_at, into, actor, at, state, written, same, different } = restore;
+        let identical = restore.is_identical();
+        let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers } = restore;
         let (backup_at, into, at, error) = (backup_at.rfc3339(), into.to_string(), at.rfc3339(), state.why().map(str::to_owned));
-        Self { number, backup_at, into, actor, at, state: state.key(), written, same, different, error }
+        Self {
+            number,
+            backup_at,
+            into,
+            actor,
+            at,
+            state: state.key(),
+            written,
+            same,
+            different,
+            identical,
+            denied: gaps.denied,
+            substituted: gaps.substituted,
+            has_counters: gaps.has_counters,
+            counters_behind_count: gaps.counters_behind,
+            counters_behind: gaps.parents_behind.into_iter().map(String::from).collect(),
+            has_ledgers,
+            error,
+        }
     }
 }

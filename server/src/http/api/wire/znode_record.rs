@@ -62,7 +62,7 @@ impl ZnodeCounter {
 
 /// Znodes to be created.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"znodes": [{"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}], "replace": false, "reason": "CHG-1107"}))]
 pub struct ImportZnodes {
     /// As an export has them, parents first.
@@ -71,6 +71,10 @@ pub struct ImportZnodes {
     #[serde(default)]
     #[schema(nullable = false)]
     pub counters: Vec<ZnodeCounter>,
+    /// Entries like `sasl:kafka:cdrwa`, which replace those whose digests are hidden.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub substitute_acl: Vec<String>,
     /// Whether znodes that hold something else get the data that is sent.
     #[serde(default)]
     #[schema(nullable = false)]
