@@ -159,7 +159,7 @@ pub enum BackupObstacle {
     NotEmpty,
     /// The backup has hidden digests, and no substitute ACL was given.
     NeedsAcl,
-    /// No member of 3.9 or newer answers at its AdminServer.
+    /// No member of 3.9.4 or newer answers at its AdminServer.
     NoSnapshots,
     /// The servers have the command turned off.
     SnapshotsOff,

@@ -68,7 +68,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         }
         BackupObstacle::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
         BackupObstacle::NoSnapshots => {
-            ("No member provided a snapshot.", "Snapshots need ZooKeeper 3.9 or newer with a reachable AdminServer.")
+            ("No member provided a snapshot.", "Snapshots need ZooKeeper 3.9.4 or newer with a reachable AdminServer.")
         }
         BackupObstacle::SnapshotsOff => {
             ("Snapshots are turned off on this ensemble.", "Use a backup, or restrict the ACL of / and set admin.snapshot.enabled=true.")

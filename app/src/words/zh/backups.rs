@@ -58,7 +58,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         BackupObstacle::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
         BackupObstacle::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),
         BackupObstacle::NeedsAcl => ("此备份的 ACL 中有摘要被隐藏。", "请提供替代 ACL 来取代它们。"),
-        BackupObstacle::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9 或更高版本，且 AdminServer 可访问。"),
+        BackupObstacle::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9.4 或更高版本，且 AdminServer 可访问。"),
         BackupObstacle::SnapshotsOff => ("此集群已关闭快照。", "请改用备份，或先收紧 / 的 ACL，再设置 admin.snapshot.enabled=true。"),
         BackupObstacle::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),
         BackupObstacle::SnapshotTooSoon => ("该成员刚刚写过快照。", "请几分钟后重试。"),

@@ -85,7 +85,7 @@ pub(super) async fn restore(
     Ok((StatusCode::CREATED, Json(services.restore_backup(&cx, &address.into(), &body.into()).await?.into())))
 }
 
-/// A new snapshot in ZooKeeper's own format, from a member of 3.9 or newer. It has every znode regardless of ACLs, so it is for administrators, and audited.
+/// A new snapshot in ZooKeeper's own format, from a member of 3.9.4 or newer. It has every znode regardless of ACLs, so it is for administrators, and audited.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(Address),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn snapshot(

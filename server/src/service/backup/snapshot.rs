@@ -31,10 +31,10 @@ impl Services {
             .await
     }
 
-    /// The AdminServer of a member that has the command.
+    /// The AdminServer of a member that has the command. Before 3.9.4 it can alter the live tree (ZOOKEEPER-4872).
     pub(super) fn snapshot_place(&self, name: &EnsembleName) -> Option<Place> {
         let mut members = self.answering(name);
-        members.retain(|member| member.fresh().and_then(|srvr| number(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 0)));
+        members.retain(|member| member.fresh().and_then(|srvr| number(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 4)));
         let (place, admin) = self.places_of(name, &members).into_iter().next()?;
         Some(Place { port: admin?, ..place })
     }
