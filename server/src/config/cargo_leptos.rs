@@ -1,4 +1,4 @@
-//! What `cargo leptos` passes to the server that it starts.
+//! The variables that `cargo leptos` passes to the server that it starts.
 
 use std::{env, net::SocketAddr, path::PathBuf};
 

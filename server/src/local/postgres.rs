@@ -29,7 +29,7 @@ const ADVICE: &str = "no Postgres is installed here, and the panel keeps account
 /// The user that Postgres runs as in place of root, which it refuses.
 const NOBODY: u32 = 65_534;
 
-/// Who the Postgres is for.
+/// The purpose of the Postgres.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     /// `menagerie local`.

@@ -1,4 +1,4 @@
-//! What the server asked of Kubernetes in all other tests, by the API servers' audit logs.
+//! The server's requests to Kubernetes in all other tests, by the API servers' audit logs.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ const PANEL: &str = "system:serviceaccount:menagerie:menagerie";
 /// Given because Kubernetes 1.35 and newer ask for it; the local node is older and does not.
 const NOT_ASKED_FOR_HERE: [Permission; 1] = [Permission::of("create", "", "pods/portforward")];
 
-/// What Kubernetes gives everybody, by `system:basic-user` and `system:public-info-viewer`.
+/// The permissions that Kubernetes gives everybody, by `system:basic-user` and `system:public-info-viewer`.
 const FOR_EVERYBODY: [Permission; 2] = [
     Permission::of("create", "authorization.k8s.io", "selfsubjectaccessreviews"),
     Permission::of("create", "authorization.k8s.io", "selfsubjectrulesreviews"),

@@ -1,4 +1,4 @@
-//! Who may change OpenSaola packages.
+//! Permissions to change OpenSaola packages.
 
 use crate::support::{
     panel::{TestPanel, config, test_cluster},

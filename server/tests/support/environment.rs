@@ -8,7 +8,7 @@ use std::{
     sync::LazyLock,
 };
 
-/// What a test program runs against.
+/// The environment that a test program runs against.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tier {
     /// Plain processes on loopback, which the first test starts (`end2end/services/services.sh`).

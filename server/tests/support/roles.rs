@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, path::Path};
 use app::model::Permission;
 use k8s_openapi::api::rbac::v1::ClusterRole;
 
-/// What a file's roles give.
+/// Returns the permissions of a file's roles.
 pub fn given(file: &str) -> BTreeSet<Permission> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/kubernetes").join(file);
     let text = std::fs::read_to_string(path).unwrap();

@@ -34,7 +34,7 @@ use crate::support::{
 
 const RELEASED: &str = "menagerie-8ac5f9c";
 
-/// What both builds are connected to.
+/// The services that both builds are connected to.
 struct Surroundings {
     database: TestDatabase,
     /// The released build's address, which the provider leads back to.

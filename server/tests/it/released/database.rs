@@ -37,7 +37,7 @@ pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headl
 /// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object of the recording's cluster.
 const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "until", "undoable"];
 
-/// What the released build answered, and the secrets that it handed out.
+/// The released build's answers, and the secrets that it handed out.
 #[derive(Serialize, Deserialize)]
 pub struct Recording {
     pub at: Timestamp,

@@ -86,7 +86,7 @@ fn five_voters_come_to_no_harm_by_chance() {
 }
 
 #[test]
-#[ignore = "millions of states, a minute with optimizations: cargo test --release -p app --features ssr --lib five_voters -- --ignored"]
+#[ignore = "searches millions of states: `make test-all PARTS=exhaustive`"]
 fn five_voters_come_to_no_harm_whatever_happens() {
     are_harmless([("five", own(5), 1, 1_000_000)], Panel::WHOLE);
 }
