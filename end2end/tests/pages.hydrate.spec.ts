@@ -12,6 +12,7 @@ const pages = {
   'znode edited': '/ensembles/alpha/orders/zk-orders/znodes/write?path=/cluster/id',
   'znode created': '/ensembles/alpha/orders/zk-orders/znodes/create?path=/config',
   'znode deleted': '/ensembles/alpha/orders/zk-orders/znodes/delete?path=/brokers',
+  'znode cleared': '/ensembles/alpha/search/zk-search/znodes/clear?path=/collections/catalog/terms',
   'znode quota': '/ensembles/alpha/orders/zk-orders/znodes/quota?path=/brokers',
   'znodes imported': '/ensembles/alpha/orders/zk-orders/znodes/import',
   'znodes found': '/ensembles/alpha/orders/zk-orders/znodes/find?text=partition',

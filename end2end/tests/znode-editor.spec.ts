@@ -1,0 +1,64 @@
+// Each form is reached by clicking, because with scripts a page that is navigated to is built differently from one that is loaded.
+import type { Page } from '@playwright/test';
+import { expect, test } from '../support/story.ts';
+
+const znodes = '/ensembles/alpha/orders/zk-orders/znodes';
+
+async function submit(page: Page, button: string): Promise<void> {
+  await page.getByLabel('Reason').fill('a story');
+  await page.getByRole('button', { name: button, exact: true }).click();
+}
+
+async function choose(page: Page, action: string): Promise<void> {
+  await page.getByLabel('More actions').click();
+  await page.getByRole('link', { name: action, exact: true }).click();
+}
+
+async function create(page: Page, name: string, data: Buffer): Promise<void> {
+  await choose(page, 'Create child');
+  await page.getByLabel('Name').fill(name);
+  await page.locator('#file').setInputFiles({ name: 'data', mimeType: 'application/octet-stream', buffer: data });
+  await submit(page, 'Create');
+  await expect(page.locator('#znode')).toContainText(name.trim());
+}
+
+async function bytes(page: Page, path: string): Promise<Buffer> {
+  const answer = await page.request.get('/api/v1/ensembles/alpha/orders/zk-orders/znode/data', { params: { path } });
+  expect(answer.status(), path).toBe(200);
+  return answer.body();
+}
+
+test('an unchanged save writes the same bytes, and children are deleted in batches', async ({ page }) => {
+  test.setTimeout(240_000);
+  const parent = `editor-${Date.now()}`;
+  await page.goto(znodes);
+  await create(page, parent, Buffer.from(''));
+  const samples = { 'number ': '2', markup: '\n&amp;</textarea><b>', mixed: 'a\r\nb\nc\r' };
+  for (const [name, text] of Object.entries(samples)) {
+    await create(page, name, Buffer.from(text));
+    await page.getByRole('link', { name: 'Edit', exact: true }).click();
+    await submit(page, 'Save');
+    await expect(page.getByRole('main')).toContainText('Edited');
+    expect((await bytes(page, `/${parent}/${name}`)).toString()).toBe(text);
+    await page.locator('nav.tree a', { hasText: parent }).first().click();
+    await expect(page.locator('#znode')).toHaveText(`/${parent}`);
+  }
+  await expect(page.locator('nav.tree')).toContainText('number␣');
+
+  await choose(page, 'Edit ACL');
+  await page.getByLabel('ACL', { exact: true }).fill('world:anyone:r');
+  await submit(page, 'Save ACL');
+  await expect(page.getByRole('alert')).toContainText('may lock Menagerie out');
+  await page.getByRole('link', { name: 'Cancel' }).click();
+
+  await choose(page, 'Delete children');
+  for (const [left, batch] of [['3 children left.', '2'], ['1 child left.', '1']]) {
+    await expect(page.getByRole('main')).toContainText(left);
+    await page.getByLabel('Batch size').fill(batch);
+    await page.getByLabel('to confirm').fill(parent);
+    await submit(page, 'Delete this batch');
+  }
+  await choose(page, 'Delete');
+  await submit(page, 'Delete');
+  await expect(page.getByRole('main')).toContainText(`Deleted /${parent}`);
+});
