@@ -96,6 +96,7 @@ async fn extend_lifetimes(database: &TestDatabase, recording: &Recording) {
          update platform_action set seen_at = seen_at + {age};
          update accepted_finding set ends_at = ends_at + {age};
          update alert_mute set ends_at = ends_at + {age};
+         update alert_mute set body = jsonb_set(body::jsonb, '{{until}}', to_jsonb((extract(epoch from ends_at) * 1000)::bigint))::text;
          update status_link set ends_at = ends_at + {age};"
     );
     database.pool.execute(sqlx::AssertSqlSafe(updates)).await.unwrap();
