@@ -116,7 +116,12 @@ impl Session {
 
     /// A znode's ACL with its digests, as far as the server tells them: never for a person, and for the log neither.
     pub async fn acl(&self, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
-        answer(self.client.get_acl(path.as_str())).await.map(|(acl, _)| acl.iter().map(convert::acl).collect())
+        Ok(self.acl_and_stat(path).await?.0)
+    }
+
+    /// The same, with the znode's stat.
+    pub async fn acl_and_stat(&self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), ReadError> {
+        answer(self.client.get_acl(path.as_str())).await.map(|(acl, stat)| (acl.iter().map(convert::acl).collect(), convert::stat(&stat)))
     }
 }
 

@@ -130,8 +130,10 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> 
             Step::Found(one) => {
                 let path = one.path.clone();
                 bytes += one.bytes().len();
+                // A piece rather ends at a leaf: by then the children of all its parents have been listed.
+                let slack = if one.stat.num_children > 0 { 8 } else { 1 };
                 found.push(one);
-                if found.len() >= MOST || bytes >= MOST_BYTES {
+                if found.len() >= slack * MOST || bytes >= slack * MOST_BYTES {
                     piece.next = Some(path);
                     break;
                 }
@@ -145,10 +147,11 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> 
 
 /// Nothing where the znode has gone since it was found.
 async fn record(session: &Session, found: Found, is_told: bool) -> Result<Option<Record>, Trouble> {
-    let acl = match session.acl(&found.path).await {
+    // Read after the children were listed, so the counter is above the number of each of them.
+    let (acl, stat) = match session.acl_and_stat(&found.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
     let acl = if is_told { acl } else { acl.into_iter().map(Acl::masked).collect() };
-    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl, sequence: found.stat.sequence() }))
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl, sequence: stat.sequence() }))
 }

@@ -46,3 +46,24 @@ async fn counter_that_is_too_large_is_named() {
     }
     assert_eq!(desk.kazoo(&["result = zk.create(root + '/log/', sequence=True)[-10:]"]).await, "0000001200");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn exported_counter_is_above_every_child_of_a_busy_queue() {
+    let desk = Desk::new("busy").await;
+    let producer = desk.other().await;
+    producer.sync("/").await.unwrap();
+    let produce = async {
+        for _ in 0..1_000 {
+            producer.create(&desk.at("/n-"), b"", &CreateMode::PersistentSequential.with_acls(Acls::anyone_all())).await.unwrap();
+        }
+    };
+    let export = async {
+        for _ in 0..10 {
+            let answer = desk.editor.ask("GET", &format!("{}/znode/export?path={}", desk.address, desk.root)).send().await.unwrap();
+            let lines = answer.text().await.unwrap();
+            let parent: Value = lines.lines().next().unwrap().parse().unwrap();
+            assert!(parent["sequence"].as_u64().unwrap_or(0) + 1 >= lines.lines().count() as u64, "{parent}");
+        }
+    };
+    tokio::join!(produce, export);
+}

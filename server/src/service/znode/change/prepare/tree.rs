@@ -57,24 +57,19 @@ async fn read(session: &Session, path: &ZnodePath, most: usize, keeps_data: bool
 ///
 /// The data is moved out of `found`.
 pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
-    let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_of(session, &found.path)).collect();
+    let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_and_sequence(session, &found.path)).collect();
     let acls = answers(asked).await?;
-    let create = |(found, acl): (&mut Found, Vec<Acl>)| {
+    let create = |(found, (acl, sequence)): (&mut Found, (Vec<Acl>, u32))| {
         let path = found.path.moved(from, to)?;
-        Some(Write::Create {
-            path,
-            data: found.data.take(),
-            acl,
-            mode: ZnodeMode::Persistent,
-            ttl_s: None,
-            sequence: Some(found.stat.sequence()),
-        })
+        Some(Write::Create { path, data: found.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: Some(sequence) })
     };
     Ok(found.iter_mut().filter(|found| !is_ephemeral(found)).zip(acls).filter_map(create).collect())
 }
 
-async fn acl_of(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, Trouble> {
-    whole(path, session.acl(path).await?)
+/// Read after the children were listed, so the counter is above the number of each of them.
+async fn acl_and_sequence(session: &Session, path: &ZnodePath) -> Result<(Vec<Acl>, u32), Trouble> {
+    let (acl, stat) = session.acl_and_stat(path).await?;
+    Ok((whole(path, acl)?, stat.sequence()))
 }
 
 pub const fn is_ephemeral(found: &Found) -> bool {
