@@ -139,7 +139,7 @@ impl Services {
             Err(reason) if about.needs_undo => return Err(blocked(&about.path, ZnodeObstacle::NoUndo(reason))),
             undo => undo,
         };
-        let no_undo = undo.as_ref().err().copied();
+        let mut no_undo = undo.as_ref().err().copied();
         let undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
         let whole = undo.as_ref().and_then(|undo| undo.to_json(writes.len(), &[]));
@@ -162,7 +162,9 @@ impl Services {
             made?;
             let path = created.first().filter(|_| is_numbered(&writes)).map_or(path, |numbered| numbered.path.clone());
             if !created.is_empty() {
-                services.store.keep_undo(number, &path, undo_of(writes.len()).as_deref()).await?;
+                let kept = undo_of(writes.len());
+                no_undo = no_undo.or(kept.is_none().then_some(NoUndo::Unreadable));
+                services.store.keep_undo(number, &path, kept.as_deref()).await?;
             }
             if let Some(undone) = undoes {
                 services.store.znode_change_undone(undone, number).await?;

@@ -122,3 +122,23 @@ async fn change_is_refused_if_the_promised_undo_cannot_be_kept() {
     assert_eq!(desk.submit("delete", &page, &[]).await.0, 303);
     assert_eq!(desk.bytes("/a").await, None);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn undo_of_a_large_copy_deletes_nothing_if_it_has_a_new_child() {
+    let desk = Desk::new("new-child").await;
+    desk.kazoo(&["zk.create(root + '/t')", "t = zk.transaction()", "for n in range(1100): t.create(f'{root}/t/{n}')", "t.commit()"]).await;
+    let copied = desk.done("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copy") })).await;
+    desk.plant("/copy/theirs", b"").await;
+    assert_eq!(desk.undo(&copied).await.0, 409);
+    assert_eq!(desk.kazoo(&["result = len(zk.get_children(root + '/copy'))"]).await, 1_101);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn undo_of_a_move_does_not_hand_out_numbers_again() {
+    let desk = Desk::new("moved-back").await;
+    desk.plant("/old", b"").await;
+    let moved = desk.done("move", json!({ "path": desk.at("/old"), "to": desk.at("/new") })).await;
+    desk.kazoo(&["for _ in range(3): zk.delete(zk.create(root + '/new/', sequence=True))"]).await;
+    assert_eq!(desk.undo(&moved).await.0, 200);
+    assert_eq!(desk.kazoo(&["result = zk.create(root + '/old/', sequence=True)[-10:]"]).await, "0000000003");
+}

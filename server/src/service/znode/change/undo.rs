@@ -1,6 +1,6 @@
 //! Undoing a change, as long as its znodes are as it left them.
 
-use std::sync::Arc;
+use std::{collections::HashMap, sync::Arc};
 
 use app::{
     error::AppError,
@@ -46,7 +46,9 @@ impl Services {
         }
         self.status_of(name)?;
         let session = self.session_of(cx, name, &undo.path).await?;
-        check_unchanged(&session, &mut writes, completed_at).await.map_err(|trouble| trouble.into_error(name, &undo.path))?;
+        let counters =
+            check_unchanged(&session, &mut writes, completed_at).await.map_err(|trouble| trouble.into_error(name, &undo.path))?;
+        raise_counters(&mut writes, &undo.path, &counters);
         let about = json!({ "znode": undo.path, "undoes": number });
         let about = Recorded {
             action: AuditAction::UndoZnodeChange,
@@ -61,16 +63,22 @@ impl Services {
     }
 }
 
-/// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway.
+/// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.
 ///
 /// Undos stored by 8ac5f9c have no `czxid`. They get that of the present znode, if it is older than the end of the change.
-async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: Timestamp) -> Result<(), Trouble> {
+async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: Timestamp) -> Result<HashMap<ZnodePath, u32>, Trouble> {
     let is_single = writes.len() == 1;
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
+    let mut deleted_children: HashMap<ZnodePath, i32> = HashMap::new();
+    for parent in writes.iter().filter(|write| matches!(write, Write::Delete { .. })).filter_map(|write| write.path().parent()) {
+        *deleted_children.entry(parent).or_default() += 1;
+    }
+    let mut counters = HashMap::new();
     session.catch_up().await?;
     for ((write, told), path) in writes.iter_mut().zip(session.stats(&paths).await?).zip(&paths) {
         let is_acl = matches!(write, Write::Acl { .. });
         let is_unchanged = match (write, told) {
+            (Write::Delete { .. }, Told::Stat(stat)) if stat.num_children > deleted_children.get(path).copied().unwrap_or(0) => false,
             (_, Told::Denied) => return Err(Trouble::Denied(path.clone())),
             (Write::Create { .. }, told) => told == Told::Gone,
             (_, Told::Gone) => false,
@@ -80,6 +88,7 @@ async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: 
             ) => {
                 let is_same = czxid.map_or(stat.ctime <= completed_at.plus_ms(CLOCK_SKEW_MS), |czxid| czxid == stat.czxid);
                 *czxid = Some(stat.czxid);
+                counters.insert(path.clone(), stat.sequence());
                 // A single write is atomic, and ZooKeeper checks its version.
                 is_same && (is_single || *version == if is_acl { stat.aversion } else { stat.version })
             }
@@ -88,7 +97,18 @@ async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: 
             return Err(Trouble::blocked(path, ZnodeObstacle::Superseded));
         }
     }
-    Ok(())
+    Ok(counters)
+}
+
+/// In the undo of a move to `moved_to`, lets the znodes take back the numbers that were handed out since.
+fn raise_counters(writes: &mut [Write], moved_to: &ZnodePath, counters: &HashMap<ZnodePath, u32>) {
+    let Some(Write::Create { path: origin, .. }) = writes.first() else { return };
+    let origin = origin.clone();
+    for write in writes {
+        if let Write::Create { path, sequence, .. } = write {
+            *sequence = (*sequence).max(path.moved(&origin, moved_to).and_then(|moved| counters.get(&moved).copied()));
+        }
+    }
 }
 
 fn as_superseded(error: Error) -> Error {
