@@ -223,6 +223,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             format!("Stopped: {done} of {} changed.", count(all, "znode", "znodes")),
             "The next one was changed by someone else, or its ACL refused. You can undo this part.".into(),
         ),
+        ZnodeObstacle::CountersBehind { more } => {
+            let [what, so] = (ZNODE_CHANGE.counters_behind)(path.as_str(), more);
+            (format!("The change was made. {what}"), so)
+        }
         ZnodeObstacle::Unknown => so(
             format!("The connection broke while {path} was changed."),
             "Reload it after half a minute to see whether the change was made.",

@@ -203,6 +203,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             format!("已停止：{} 个 znode 中已修改 {} 个。", thousands(all), thousands(done)),
             "下一个已被他人修改，或被其 ACL 拒绝。可以撤销已完成的部分。",
         ),
+        ZnodeObstacle::CountersBehind { more } => {
+            let [what, so] = (ZNODE_CHANGE.counters_behind)(path.as_str(), more);
+            (format!("修改已完成。{what}"), so)
+        }
         ZnodeObstacle::Unknown => so(format!("修改 {path} 时连接中断。"), "请在半分钟后重新加载以确认修改是否生效。"),
     }
 }

@@ -24,6 +24,7 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 
+use super::znodes::show_changed;
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -55,6 +56,7 @@ pub async fn import_znodes(
 ) -> Response {
     let (mut parts, body) = request.into_parts();
     let mut reason = String::new();
+    let mut counters_behind = Vec::new();
     let imported = async {
         state.services.open_import(&cx, &name)?;
         let sent = read(Request::from_parts(parts.clone(), body)).await?;
@@ -64,13 +66,16 @@ pub async fn import_znodes(
         let services = &state.services;
         let found = match (&sent.reason, sent.only_chosen) {
             (Some(reason), true) => services.import_chosen(&cx, &name, (records, &sent.chosen), reason).await.map(|()| None),
-            (Some(reason), false) => services.import_znodes(&cx, &name, records, (sent.replace, reason, false)).await.map(|_| None),
+            (Some(reason), false) => {
+                counters_behind = services.import_znodes(&cx, &name, records, (sent.replace, reason, false)).await?.counters_behind;
+                Ok(None)
+            }
             (None, _) => check(services, &cx, &name, records, sent).await.map(Some),
         };
         Ok((found?, first))
     };
     match imported.await {
-        Ok((None, first)) => Redirect::to(&routes::znode(&name, first.as_str()).to_string()).into_response(),
+        Ok((None, first)) => show_changed(&name, &first, &counters_behind),
         Ok((Some(found), _)) => {
             parts.method = Method::GET;
             parts.extensions.insert(found);

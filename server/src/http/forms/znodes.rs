@@ -8,7 +8,7 @@ use app::{
         EnsembleName,
         page::CompareQuery,
         znode::ZnodePath,
-        znode_change::{ZnodeDeed, ZnodeForm},
+        znode_change::{ZnodeDeed, ZnodeForm, ZnodeObstacle},
     },
     routes,
 };
@@ -68,7 +68,7 @@ pub async fn change_znode(
         Ok(changed) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
             Redirect::to(&routes::znode_change(&name, deed, changed.path.as_str()).to_string()).into_response()
         }
-        Ok(changed) => to(&name, &changed.shown),
+        Ok(changed) => show_changed(&name, &changed.shown, &changed.counters_behind),
         Err(error) => {
             let attempt = Attempt { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
@@ -103,7 +103,7 @@ pub async fn undo_znode_change(
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     match services.undo_znode_change(&cx, &name, number).await {
-        Ok(changed) => to(&name, &changed.shown),
+        Ok(changed) => show_changed(&name, &changed.shown, &changed.counters_behind),
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
             let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
@@ -112,8 +112,12 @@ pub async fn undo_znode_change(
     }
 }
 
-fn to(name: &EnsembleName, path: &ZnodePath) -> Response {
-    Redirect::to(&routes::znode(name, path.as_str()).to_string()).into_response()
+/// Leads to a znode after a change, with a warning if sequence counters were lost.
+pub(super) fn show_changed(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
+    let page = routes::znode(name, path.as_str());
+    let Some((first, more)) = counters_behind.split_first() else { return Redirect::to(&page.to_string()).into_response() };
+    let warning = AppError::ZnodeBlocked { path: first.clone(), obstacle: ZnodeObstacle::CountersBehind { more: more.len() as u64 } };
+    Redirect::to(&page.with_problem(&warning, "")).into_response()
 }
 
 /// The fields of a form, and the file where one was chosen.

@@ -45,6 +45,17 @@ async fn counter_that_is_too_large_is_named() {
         assert_eq!(desk.done(action, json!({ "znodes": znodes })).await["countersBehind"], json!([desk.at("/ledgers")]), "{action}");
     }
     assert_eq!(desk.kazoo(&["result = zk.create(root + '/log/', sequence=True)[-10:]"]).await, "0000001200");
+
+    edits(&desk.panel).await;
+    desk.kazoo(&[
+        "zk.delete(zk.create(root + '/fixed/x', makepath=True))",
+        "zk.set_acls(root + '/fixed', [make_acl('world', 'anyone', read=True)])",
+    ])
+    .await;
+    desk.done("create", json!({ "path": desk.at("/caught-up") })).await;
+    let (_, next) = desk.submit("copy", &desk.form("copy", "/fixed").await, &[("to", &desk.at("/copy"))]).await;
+    let page = desk.panel.get(&next).await.text().await.unwrap();
+    assert!(page.contains(&format!("Sequence counters start again at {}", desk.at("/copy"))), "its ACL withholds CREATE: {page}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

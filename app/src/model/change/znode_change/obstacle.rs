@@ -60,6 +60,8 @@ pub enum ZnodeObstacle {
     Superseded,
     /// So many of the znodes are changed, and the rest is not.
     Partly { done: u64, all: u64 },
+    /// The change was made, but the counters of this parent and so many more were not carried over.
+    CountersBehind { more: u64 },
     /// The connection broke before the answer: what became of it cannot be told.
     Unknown,
 }
