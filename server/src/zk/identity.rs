@@ -16,7 +16,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    pub(super) fn of(logins: &[(Credential, SecretString)]) -> Self {
+    pub(super) fn of<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone) -> Self {
         let id = |(credential, password): &(Credential, SecretString)| {
             let user = &credential.user;
             match credential.scheme {
@@ -28,8 +28,8 @@ impl Identity {
                 Scheme::Tls => ("x509", user.clone()),
             }
         };
-        let is_super_user = logins.iter().any(|(credential, _)| credential.scheme == Scheme::Super);
-        Self { is_super_user, ids: logins.iter().map(id).collect() }
+        let is_super_user = logins.clone().any(|(credential, _)| credential.scheme == Scheme::Super);
+        Self { is_super_user, ids: logins.map(id).collect() }
     }
 
     /// Whether the ACL surely gives the session a permission. `ip` entries don't count: the address that members see is unknown.
@@ -62,7 +62,7 @@ mod tests {
     fn session_is_locked_out_without_read_and_admin() {
         let id = CredentialId(String::new());
         let credential = Credential { id, scope: Scope::Everything, scheme: Scheme::Digest, user: "super".into(), verb: Verb::Admin };
-        let signed_in = Identity::of(&[(credential, "test".into())]);
+        let signed_in = Identity::of([(credential, "test".into())].iter());
         // The hash is that of `super:test` in ZooKeeper's own tests.
         for (acl, expected) in [
             ("world:anyone:ra", [false, false]),

@@ -183,7 +183,8 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as
         let connecting = connector.connect(&address);
         match timeout(if host.by_tls { CONNECT + HANDSHAKE } else { CONNECT }, connecting).await {
             Ok(Ok(client)) => {
-                let identity = Arc::new(Identity::of(logins));
+                let identity =
+                    Arc::new(Identity::of(logins.iter().filter(|(credential, _)| host.by_tls || credential.scheme != Scheme::Tls)));
                 return Ok(Session {
                     client,
                     _relay: relay,

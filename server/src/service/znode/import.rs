@@ -103,8 +103,7 @@ impl Services {
             match there {
                 There::Same => imported.same += 1,
                 There::Missing if record.has_hidden_digests() => return Err(blocked(&record.path, ZnodeObstacle::HiddenAcl)),
-                // An export may have such entries, left over from a mistake. A file in which one is the only way in has a typed password.
-                There::Missing if record.acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, &session, &record.acl) => {
+                There::Missing if self.relies_on_password(name, &session, &record.acl) => {
                     return Err(invalid((Field::Acl, FieldFault::Znode(ZnodeFault::NotADigest))));
                 }
                 There::Missing => {
@@ -136,6 +135,12 @@ impl Services {
             Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None, counters, needs_undo: false };
         let changed = self.write(cx, name, session, writes, recorded).await?;
         Ok(Imported { number: Some(changed.number), counters_behind: changed.counters_behind, ..imported })
+    }
+
+    /// Whether an ACL has a password in place of a digest, and needs that entry. An export may have unneeded ones, left over from a mistake.
+    fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
+        let has_other_admin = acl.iter().any(|entry| entry.admin && !entry.has_invalid_digest());
+        acl.iter().any(Acl::has_invalid_digest) && (!has_other_admin || self.locks_out(name, session, acl))
     }
 
     /// Advances the counters of znodes that earlier imports created. Their children must be there by now, or the counters end up higher.
@@ -197,5 +202,9 @@ async fn there(session: &Session, records: &[Record]) -> Result<Vec<There>, Read
 pub fn substitute_acl(text: &str) -> Result<Vec<Acl>> {
     let wrong = |fault| invalid((Field::Acl, FieldFault::Znode(fault)));
     let acl = parse_acl(text).map_err(wrong)?;
+    // It would stand for the session of the restore.
+    if let Some(entry) = acl.iter().find(|entry| entry.scheme == "auth") {
+        return Err(wrong(ZnodeFault::bad_acl_entry(&entry.to_string())));
+    }
     if acl.iter().any(Acl::is_masked) { Err(wrong(ZnodeFault::NotADigest)) } else { Ok(acl) }
 }
