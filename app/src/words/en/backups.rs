@@ -17,7 +17,7 @@ pub const BACKUPS: BackupsWords = BackupsWords {
         BackupState::Failed { .. } => "Failed",
     },
     incomplete: "Incomplete",
-    precedes_drop: "Kept longer, because the next backup holds much less.",
+    precedes_drop: "Kept longer, because the next backup holds much less or is incomplete.",
     restore: "Restore and compare",
     restore_title: "Restore",
     restore_hint: "A backup is restored only into an empty ensemble, so you can rehearse this at any time.",

@@ -17,7 +17,7 @@ pub const BACKUPS: BackupsWords = BackupsWords {
         BackupState::Failed { .. } => "失败",
     },
     incomplete: "不完整",
-    precedes_drop: "下一个备份的内容少了很多，因此延长保留。",
+    precedes_drop: "下一个备份的内容少了很多或不完整，因此延长保留。",
     restore: "恢复并比较",
     restore_title: "恢复",
     restore_hint: "备份只会恢复到空集群，因此可以随时演练。",

@@ -10,7 +10,7 @@ use app::model::{
 /// Smaller files vary too much for their size to mean anything.
 const MIN_COMPARED_BYTES: u64 = 4_096;
 
-/// Returns the unmarked backups whose successor has at most half their znodes or bytes, or more denied branches. `all` is newest first.
+/// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied branches, or the first gaps. `all` is newest first.
 ///
 /// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one before them are still neighbours.
 pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
@@ -19,6 +19,7 @@ pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
         (older.znodes > 1 && newer.znodes * 2 <= older.znodes)
             || (older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes)
             || newer.denied > older.denied
+            || (older.is_complete() && !newer.is_complete())
     };
     done.windows(2).filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1])).map(|pair| pair[1].at).collect()
 }
@@ -76,9 +77,9 @@ mod tests {
     }
 
     #[test]
-    fn last_complete_backup_stays_until_there_is_another() {
+    fn last_complete_backup_stays_also_after_a_complete_empty_one() {
         let incomplete = [(50, 0), (50, 0), (50, 1), (50, 1), (50, 1)];
         assert_eq!(left_after(&incomplete), [1, 3, 4]);
-        assert_eq!(left_after(&[&incomplete[..], &[(50, 0)]].concat()), [4, 5]);
+        assert_eq!(left_after(&[&incomplete[..], &[(1, 0), (1, 0)]].concat()), [1, 4, 5, 6]);
     }
 }
