@@ -35,7 +35,7 @@ pub const BOOKMARK: &str = "/config/orders";
 /// Fields that change by being read, and sentences, whose wording is no promise.
 pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
 /// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object of the recording's cluster.
-const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "until", "undoable"];
+const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
 
 /// The released build's answers, and the secrets that it handed out.
 #[derive(Serialize, Deserialize)]
@@ -89,7 +89,7 @@ async fn restored() -> (TestDatabase, Recording) {
 async fn extend_lifetimes(database: &TestDatabase, recording: &Recording) {
     let age = format!("interval '{} ms'", Clock.now().ms() - recording.at.ms());
     let updates = format!(
-        "update api_token set created_at = created_at + {age}, expires_at = expires_at + {age} where revoked_at is null;
+        "update access_token set created_at = created_at + {age}, expires_at = expires_at + {age}, revoked_at = revoked_at + {age};
          update web_session set expires_at = expires_at + {age}, ends_at = ends_at + {age};
          update company_session set renew_at = renew_at + {age};
          update idempotency_key set taken_at = taken_at + {age};
@@ -102,10 +102,22 @@ async fn extend_lifetimes(database: &TestDatabase, recording: &Recording) {
     database.pool.execute(sqlx::AssertSqlSafe(updates)).await.unwrap();
 }
 
+/// Keeps the server from merging or deleting history as the recording grows older.
+async fn stop_aging(database: &TestDatabase) {
+    let triggers = "
+        create function refuse_aging() returns trigger language plpgsql as $$ begin raise 'this test keeps its history'; end $$;
+        create function keep_row() returns trigger language plpgsql as $$ begin return null; end $$;
+        create trigger refuse_aging before delete on series for each statement execute function refuse_aging();
+        create trigger keep_row before delete on alert for each row execute function keep_row();
+        create trigger keep_row before delete on alert_delivery for each row execute function keep_row();";
+    database.pool.execute(triggers).await.unwrap();
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_shows_what_the_released_build_showed() {
     let (database, recording) = restored().await;
     extend_lifetimes(&database, &recording).await;
+    stop_aging(&database).await;
     let (ensemble, backups) = (TestEnsemble::plain_in(&recording.namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
     let mut config = config(&database.url(), vec![test_cluster()]);
     config.backup =
@@ -126,6 +138,9 @@ async fn released_database_shows_what_the_released_build_showed() {
         );
     }
     assert!(faults.is_empty(), "{faults:#?}");
+
+    let revoked = |tokens: &Value| tokens["items"].as_array().unwrap().iter().filter(|token| token["revokedAt"].is_string()).count();
+    assert_eq!(revoked(&admin.get("/tokens").await.1), revoked(&recording.answers["/tokens"]));
 
     // REST lists only ranges that end now.
     let query = TimelineQuery { range: "24h".into(), at: recording.at.rfc3339(), ..TimelineQuery::default() };
