@@ -118,7 +118,8 @@ async fn ask(panel: &TestPanel, method: &str, path: &str) -> reqwest::Response {
 #[test]
 fn every_address_of_the_router_is_walked_here() {
     let table = include_str!("../../src/http.rs");
-    let mut named: Vec<String> = table.split(".route(\"").skip(1).filter_map(|rest| rest.split('"').next()).map(filled).collect();
+    let mut named: Vec<String> =
+        table.split(".route(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()).map(filled).collect();
     let mut walked: Vec<String> = PROGRAMS.iter().map(|(_, path)| *path).chain(OPEN).map(str::to_owned).collect();
     named.sort();
     walked.sort();

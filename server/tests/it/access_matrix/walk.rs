@@ -129,7 +129,7 @@ fn shape(method: &str, path: &str) -> String {
 
 /// Every `.route("address", method(…` of the router.
 fn routes() -> impl Iterator<Item = (String, String)> {
-    include_str!("../../../src/http.rs").split(".route(\"").skip(1).map(|rest| {
+    include_str!("../../../src/http.rs").split(".route(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')).map(|rest| {
         let (path, rest) = rest.split_once("\",").expect("an address and a handler");
         let method = rest.trim_start().split('(').next().unwrap_or_default();
         assert!(["get", "post"].contains(&method), "{path} is answered by `{method}`: say here how that is walked");
