@@ -39,6 +39,7 @@ use app::{
 use futures::{StreamExt, TryStreamExt, stream};
 
 pub(super) use self::{restore::RestoreTarget, search::wanted};
+pub use crate::zk::znodes::Counter;
 pub use change::{Changed, Confirmed, invalid, is_of_clients};
 pub use export::Export;
 pub use follow::Following;

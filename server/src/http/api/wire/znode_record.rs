@@ -9,8 +9,7 @@ use utoipa::ToSchema;
 use super::znode_asked::{bytes, wrong};
 use crate::{
     error::Result,
-    service::znode::{Imported, Record},
-    zk::znodes::Counter,
+    service::znode::{Counter, Imported, Record},
 };
 
 /// A znode as it is taken along.
