@@ -48,7 +48,7 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await choose(page, 'Edit ACL');
   await page.getByLabel('ACL', { exact: true }).fill('world:anyone:r');
   await submit(page, 'Save ACL');
-  await expect(page.getByRole('alert')).toContainText('may lock Menagerie out');
+  await expect(page.getByRole('main').getByRole('alert').first()).toContainText('may lock Menagerie out');
   await page.getByRole('link', { name: 'Cancel' }).click();
 
   await choose(page, 'Delete children');
