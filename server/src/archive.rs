@@ -13,6 +13,7 @@ use futures::{
 use hyper::body::Bytes;
 use uuid::Uuid;
 
+use self::bucket::{Bucket, Provider};
 use crate::config::BackupConfig;
 
 /// The bytes of a file as they come.
@@ -41,8 +42,9 @@ pub trait Archive: Display + Send + Sync {
 
 /// The one that is configured, if any.
 pub fn of(config: &BackupConfig) -> io::Result<Option<Box<dyn Archive>>> {
-    Ok(match (&config.s3, &config.folder) {
-        (Some(s3), _) => Some(Box::new(bucket::Bucket::new(s3)?)),
+    let provider = config.s3.clone().map(Provider::S3).or_else(|| config.gcs.clone().map(Provider::Gcs));
+    Ok(match (provider.or_else(|| config.azure.clone().map(Provider::Azure)), &config.folder) {
+        (Some(provider), _) => Some(Box::new(Bucket::new(provider)?)),
         (None, Some(folder)) => Some(Box::new(folder::Folder(folder.clone()))),
         (None, None) => None,
     })

@@ -21,7 +21,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
-pub use backup::{BackupConfig, BucketConfig};
+pub use backup::{AzureConfig, BackupConfig, BucketConfig, GcsConfig};
 pub use cargo_leptos::CargoLeptos;
 pub use check::ConfigError;
 pub use oidc::OidcConfig;

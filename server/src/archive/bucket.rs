@@ -1,123 +1,164 @@
-//! Files in a bucket of an S3-compatible store, uploaded in parts so that one part is all that is held. Addresses are signed, and so stay out of every error.
+//! Files in S3, Google Cloud Storage or Azure Blob Storage.
 
-use std::{error::Error, fmt, io, iter::successors, time::Duration};
+mod transport;
+
+use std::{error::Error, fmt, io, iter::successors, sync::Arc, time::Duration};
 
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt};
-use reqwest::{Client, RequestBuilder, Response, header, redirect::Policy};
-use rusty_s3::{Credentials, S3Action, UrlStyle, actions::CreateMultipartUpload};
+use object_store::{
+    BackoffConfig, ObjectStore, ObjectStoreExt, RetryConfig, aws::AmazonS3Builder, azure::MicrosoftAzureBuilder, buffered::BufWriter,
+    client::HttpError, gcp::GoogleCloudStorageBuilder, path::Path,
+};
 use secrecy::ExposeSecret;
+use tokio::io::AsyncWriteExt;
 
+use self::transport::Transport;
 use super::{Archive, Content};
-use crate::config::BucketConfig;
+use crate::config::{AzureConfig, BucketConfig, GcsConfig};
 
-/// The smallest part that S3 takes. It takes 10,000 of them.
-const PART: usize = 5 << 20;
-/// How long a signature is good for.
-const SIGNED: Duration = Duration::from_secs(900);
-const CONNECT: Duration = Duration::from_secs(5);
-const SILENCE: Duration = Duration::from_secs(60);
+/// The smallest part that S3 takes. All parts but the last have this size, as R2 requires; a smaller file goes in one request.
+const PART_BYTES: usize = 5 << 20;
+const PARALLEL_PARTS: usize = 2;
+const RETRY: RetryConfig = RetryConfig {
+    backoff: BackoffConfig { init_backoff: Duration::from_millis(200), max_backoff: Duration::from_secs(3), base: 3.0 },
+    max_retries: 5,
+    retry_timeout: Duration::from_secs(60),
+};
 /// What stores without regions expect.
-const NO_REGION: &str = "us-east-1";
+const DEFAULT_REGION: &str = "us-east-1";
+
+/// The settings of one kind of store.
+pub enum Provider {
+    S3(BucketConfig),
+    Gcs(GcsConfig),
+    Azure(AzureConfig),
+}
 
 pub struct Bucket {
-    config: BucketConfig,
-    s3: rusty_s3::Bucket,
-    client: Client,
+    provider: Provider,
+    transport: Transport,
 }
 
 impl Bucket {
-    pub fn new(config: &BucketConfig) -> io::Result<Self> {
-        let style = if config.virtual_hosted { UrlStyle::VirtualHost } else { UrlStyle::Path };
-        let region = config.region.clone().unwrap_or_else(|| NO_REGION.into());
-        let s3 = rusty_s3::Bucket::new(config.url().map_err(io::Error::other)?, style, config.bucket.clone(), region)
-            .map_err(io::Error::other)?;
-        let client = Client::builder().connect_timeout(CONNECT).read_timeout(SILENCE).redirect(Policy::none()).build().map_err(lost)?;
-        Ok(Self { config: config.clone(), s3, client })
+    pub fn new(provider: Provider) -> io::Result<Self> {
+        Ok(Self { provider, transport: Transport::new()? })
     }
 
-    /// The key in the bucket, and who signs for it.
-    fn object(&self, key: &str) -> io::Result<(String, Credentials)> {
-        let secret = self.config.read_secret().map_err(io::Error::other)?;
-        let object = format!("{}/{key}", self.config.prefix.trim_end_matches('/')).trim_start_matches('/').to_owned();
-        Ok((object, Credentials::new(self.config.access_key_id.trim(), secret.expose_secret())))
-    }
-
-    async fn upload(&self, object: &str, who: &Credentials, upload: &str, content: Content<'_>) -> io::Result<()> {
-        let (mut content, mut tags) = (content.fuse(), Vec::new());
-        for number in 1..u16::MAX {
-            let mut part = Vec::new();
-            while part.len() < PART
-                && let Some(bytes) = content.try_next().await?
-            {
-                part.extend_from_slice(&bytes);
-            }
-            if part.is_empty() {
-                break;
-            }
-            let answer = send(self.client.put(self.s3.upload_part(Some(who), object, number, upload).sign(SIGNED)).body(part)).await?;
-            tags.push(answer.headers().get(header::ETAG).and_then(|tag| tag.to_str().ok()).unwrap_or_default().to_owned());
-        }
-        let complete = {
-            let action = self.s3.complete_multipart_upload(Some(who), object, upload, tags.iter().map(String::as_str));
-            self.client.post(action.sign(SIGNED)).body(action.body())
+    /// Builds a client for one use, so that rotated secrets take effect. Returns it with the key's path in the bucket.
+    fn open(&self, key: &str) -> io::Result<(Arc<dyn ObjectStore>, Path)> {
+        let (store, prefix) = match &self.provider {
+            Provider::S3(config) => (self.s3(config)?, &config.prefix),
+            Provider::Gcs(config) => (self.gcs(config)?, &config.prefix),
+            Provider::Azure(config) => (self.azure(config)?, &config.prefix),
         };
-        // This answer begins with 200 before the store knows how it ends.
-        let said = send(complete).await?.text().await.map_err(lost)?;
-        if said.contains("<CompleteMultipartUploadResult") { Ok(()) } else { Err(refusal("an error", &said)) }
+        Ok((store, Path::parse(format!("{}/{key}", prefix.trim_matches('/'))).map_err(io::Error::other)?))
+    }
+
+    fn s3(&self, config: &BucketConfig) -> io::Result<Arc<dyn ObjectStore>> {
+        let mut builder = match config.read_secret().map_err(io::Error::other)? {
+            Some(secret) => AmazonS3Builder::new()
+                .with_access_key_id(config.access_key_id.trim())
+                .with_secret_access_key(secret.expose_secret())
+                .with_region(DEFAULT_REGION),
+            None => AmazonS3Builder::from_env(),
+        };
+        if let Some(region) = &config.region {
+            builder = builder.with_region(region);
+        }
+        if let Some(mut url) = config.url().map_err(io::Error::other)? {
+            if config.virtual_hosted {
+                let host = format!("{}.{}", config.bucket, url.host_str().unwrap_or_default());
+                url.set_host(Some(&host)).map_err(io::Error::other)?;
+            }
+            builder = builder.with_endpoint(url.as_str().trim_end_matches('/'));
+        }
+        let builder = builder.with_bucket_name(&config.bucket).with_virtual_hosted_style_request(config.virtual_hosted);
+        // Several compatible stores lack DeleteObjects.
+        let builder = builder.with_disable_bulk_delete(true).with_retry(RETRY).with_http_connector(self.transport.clone());
+        Ok(Arc::new(builder.build().map_err(io::Error::other)?))
+    }
+
+    fn gcs(&self, config: &GcsConfig) -> io::Result<Arc<dyn ObjectStore>> {
+        let builder = match &config.service_account_file {
+            Some(file) => GoogleCloudStorageBuilder::new().with_service_account_path(file.to_string_lossy()),
+            None => GoogleCloudStorageBuilder::from_env(),
+        };
+        let builder = builder.with_bucket_name(&config.bucket).with_retry(RETRY).with_http_connector(self.transport.clone());
+        Ok(Arc::new(builder.build().map_err(io::Error::other)?))
+    }
+
+    fn azure(&self, config: &AzureConfig) -> io::Result<Arc<dyn ObjectStore>> {
+        let mut builder = match config.read_key().map_err(io::Error::other)? {
+            Some(key) => MicrosoftAzureBuilder::new().with_access_key(key.expose_secret()),
+            None => MicrosoftAzureBuilder::from_env(),
+        };
+        if let Some(url) = config.url().map_err(io::Error::other)? {
+            builder = builder.with_endpoint(url.as_str().trim_end_matches('/').to_owned());
+        }
+        let builder = builder.with_account(&config.account).with_container_name(&config.container);
+        Ok(Arc::new(builder.with_retry(RETRY).with_http_connector(self.transport.clone()).build().map_err(io::Error::other)?))
     }
 }
 
 #[async_trait]
 impl Archive for Bucket {
-    async fn put(&self, key: &str, content: Content<'_>) -> io::Result<()> {
-        let (object, who) = self.object(key)?;
-        let begin = self.client.post(self.s3.create_multipart_upload(Some(&who), &object).sign(SIGNED)).header(header::CONTENT_LENGTH, 0);
-        let said = send(begin).await?.text().await.map_err(lost)?;
-        let begun = CreateMultipartUpload::parse_response(&said).map_err(|_| io::Error::other("the endpoint does not answer like S3"))?;
-        let uploaded = self.upload(&object, &who, begun.upload_id(), content).await;
-        if uploaded.is_err() {
-            // The first error is the one to tell.
-            drop(send(self.client.delete(self.s3.abort_multipart_upload(Some(&who), &object, begun.upload_id()).sign(SIGNED))).await);
+    async fn put(&self, key: &str, mut content: Content<'_>) -> io::Result<()> {
+        let (store, path) = self.open(key)?;
+        let mut writer = BufWriter::with_capacity(store, path, PART_BYTES).with_max_concurrency(PARALLEL_PARTS);
+        let written = async {
+            while let Some(bytes) = content.try_next().await? {
+                writer.put(bytes).await.map_err(|error| redact(&error))?;
+            }
+            Ok(())
+        };
+        if let Err(error) = written.await {
+            // The first error is the one to report.
+            drop(writer.abort().await);
+            return Err(error);
         }
-        uploaded
+        writer.shutdown().await.map_err(|error| redact(&error))
     }
 
     async fn get(&self, key: &str) -> io::Result<Content<'static>> {
-        let (object, who) = self.object(key)?;
-        Ok(send(self.client.get(self.s3.get_object(Some(&who), &object).sign(SIGNED))).await?.bytes_stream().map_err(lost).boxed())
+        let (store, path) = self.open(key)?;
+        Ok(store.get(&path).await.map_err(|error| redact(&error))?.into_stream().map_err(|error| redact(&error)).boxed())
     }
 
     async fn remove(&self, key: &str) -> io::Result<()> {
-        let (object, who) = self.object(key)?;
-        match send(self.client.delete(self.s3.delete_object(Some(&who), &object).sign(SIGNED))).await {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-            _ => Ok(()),
+        let (store, path) = self.open(key)?;
+        match store.delete(&path).await.map_err(|error| redact(&error)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed,
         }
     }
 }
 
-async fn send(request: RequestBuilder) -> io::Result<Response> {
-    let answer = request.send().await.map_err(lost)?;
-    let status = answer.status();
-    if status.is_success() { Ok(answer) } else { Err(refusal(status, &answer.text().await.unwrap_or_default())) }
-}
-
-/// Only the code is taken: the rest may repeat the signed request.
-fn refusal(status: impl fmt::Display, said: &str) -> io::Error {
-    let code = said.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<')).map_or("no code", |(code, _)| code);
-    let kind = if code == "NoSuchKey" { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
-    io::Error::new(kind, format!("the store answered {status} ({code:.60})"))
-}
-
-fn lost(error: reqwest::Error) -> io::Error {
-    let error = error.without_url();
-    let cause = successors(error.source(), |&error| error.source()).last().unwrap_or(&error);
-    io::Error::other(format!("the store can't be reached: {cause}"))
+/// Keeps only the status and the error code. Addresses may be signed, and the body of an error may repeat the signed request.
+fn redact(error: &(dyn Error + 'static)) -> io::Error {
+    let causes = || successors(Some(error), |&error| error.source());
+    let root = causes().last().unwrap_or(error).to_string();
+    if causes().any(|cause| cause.is::<HttpError>()) {
+        return io::Error::other(format!("the store can't be reached: {root}"));
+    }
+    // The library's type with the status and the body is private.
+    let status = root.split_once("status code: ").and_then(|(_, rest)| rest.split(':').next());
+    let code = root.split_once("<Code>").and_then(|(_, rest)| rest.split('<').next());
+    if status.is_none() && code.is_none() {
+        return io::Error::other(format!("the store can't be used: {:.200}", root.split('?').next().unwrap_or_default()));
+    }
+    let is_missing = status.is_some_and(|status| status.starts_with("404")) && !matches!(code, Some("NoSuchBucket" | "ContainerNotFound"));
+    let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
+    io::Error::new(kind, format!("the store answered {} ({:.60})", status.unwrap_or("an error"), code.unwrap_or("no code")))
 }
 
 impl fmt::Display for Bucket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "bucket {} at {}", self.config.bucket, self.config.endpoint)
+        match &self.provider {
+            Provider::S3(config) if config.endpoint.is_empty() => write!(f, "bucket {} at Amazon S3", config.bucket),
+            Provider::S3(config) => write!(f, "bucket {} at {}", config.bucket, config.endpoint),
+            Provider::Gcs(config) => write!(f, "bucket {} at Google Cloud Storage", config.bucket),
+            Provider::Azure(config) => write!(f, "container {} of the Azure account {}", config.container, config.account),
+        }
     }
 }

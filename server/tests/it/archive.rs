@@ -1,13 +1,23 @@
 //! Files of backups in a folder, and in a real bucket.
 
-use std::io;
+use std::{
+    collections::BTreeMap,
+    io,
+    sync::{Arc, Mutex},
+};
 
+use axum::{
+    Router,
+    extract::DefaultBodyLimit,
+    http::{Method, StatusCode, Uri},
+};
 use futures::{StreamExt, TryStreamExt, stream};
 use hyper::body::Bytes;
 use server::{
     archive,
     config::{BackupConfig, BucketConfig},
 };
+use tokio::net::TcpListener;
 
 use crate::support::bucket::TestBucket;
 
@@ -45,4 +55,41 @@ async fn a_bucket_that_cannot_be_used_says_why_and_never_its_signed_address() {
     assert_eq!(refused(BucketConfig { bucket: "other".into(), ..right.clone() }).await, "the store answered 404 Not Found (NoSuchBucket)");
     drop(bucket);
     assert_eq!(refused(right).await, "the store can't be reached: Connection refused (os error 111)");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn upload_retries_errors_and_cuts_equal_parts() {
+    let seen = Arc::new(Mutex::new(Vec::new()));
+    let requests = seen.clone();
+    // Each request fails once. The namespace is that of Alibaba's OSS.
+    let store = async move |method: Method, uri: Uri, body: Bytes| {
+        let query = uri.query().unwrap_or_default().to_owned();
+        let mut requests = requests.lock().unwrap();
+        let is_repeated = requests.iter().any(|(earlier, _)| *earlier == query);
+        requests.push((query.clone(), body.len()));
+        let (status, text) = match (method, query.starts_with("uploads"), is_repeated) {
+            (Method::POST, false, false) => (StatusCode::OK, "<Error><Code>InternalError</Code></Error>"),
+            (_, _, false) => (StatusCode::SERVICE_UNAVAILABLE, "<Error><Code>SlowDown</Code></Error>"),
+            (Method::POST, true, _) => (
+                StatusCode::OK,
+                r#"<InitiateMultipartUploadResult xmlns="http://doc.oss-cn-hangzhou.aliyuncs.com"><UploadId>1</UploadId></InitiateMultipartUploadResult>"#,
+            ),
+            (Method::POST, ..) => (StatusCode::OK, "<CompleteMultipartUploadResult><ETag>a</ETag></CompleteMultipartUploadResult>"),
+            _ => (StatusCode::OK, ""),
+        };
+        (status, [("etag", "a")], text)
+    };
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let endpoint = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, Router::new().fallback(store).layer(DefaultBodyLimit::disable())).into_future());
+    let keys = BucketConfig { access_key_id: "id".into(), secret_access_key: Some("secret".into()), ..BucketConfig::default() };
+    let s3 = BucketConfig { endpoint, bucket: "backups".into(), ..keys };
+    let archive = archive::of(&BackupConfig { s3: Some(s3), ..BackupConfig::default() }).unwrap().unwrap();
+
+    archive.put("file", stream::iter([3, 4, 4].map(|mib| Ok(Bytes::from(vec![0; mib << 20])))).boxed()).await.unwrap();
+
+    let seen = seen.lock().unwrap();
+    let parts: BTreeMap<_, _> = seen.iter().filter(|(query, _)| query.contains("partNumber")).cloned().collect();
+    assert_eq!(parts.into_values().collect::<Vec<_>>(), [5 << 20, 5 << 20, 1 << 20]);
+    assert_eq!(seen.len(), 10, "{seen:?}");
 }
