@@ -7,15 +7,21 @@ use regex::Regex;
 pub const MASK: &str = "[masked]";
 
 /// What stands before a secret, and the secret.
-const FORMS: [(&str, &str); 7] = [
+const FORMS: [(&str, &str); 12] = [
     // A value may have spaces, so the rest of the line goes with it.
     (
-        r#"(?:passw(?:or)?d|passphrase|_pass|_pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
+        r#"(?:passw(?:or)?d|passphrase|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
         r"\S.*",
     ),
     (r"(?:authorization:|bearer|addauth digest|-(?:src|dest)?(?:storepass|keypass|password|passin|passout))\s+", r"\S.*"),
     // JAAS.
     (r#"user_[a-z0-9_.-]+\s*=\s*\\?["']"#, ".+"),
+    (r"\b(?-i:user_)[a-z0-9_.-]+\s*=\s*", r"\S.*"),
+    // What DigestAuthenticationProvider prints: `user:PASSWORD->user:HASH`.
+    (r"(?:^|\s)[a-z0-9_.@-]+:", r"\S*->[^\s:]+:[a-z0-9+/]{27,}=*"),
+    (r#"(?:\s(?:-u|--user)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#, r"\S.*"),
+    (r"\b(?:auth|digest):[^\s:]+:", r"\S+:[cdrwa]+\b"),
+    (r"<[a-z0-9_.:-]*(?:passw(?:or)?d|passphrase|secret|token)[a-z0-9_.-]*>", ".+"),
     (r"://[^\s/:@]+:", r"[^\s/]+@"),
     // The digest of an ACL.
     (r"[a-z0-9]:", r"[a-z0-9+/]{27}(?:[a-z0-9+/]{16})?="),
@@ -53,12 +59,26 @@ mod tests {
             "+ keytool -importkeystore -deststorepass hunter2 -noprompt",
             "curl https://backup:hunter2@store.example/a",
             "Authorization: digest root:hunter2",
+            "super:hunter2->super:D/InIHSb7yEEbrWz8b9l71RjZJU=",
+            "+ java org.apache.zookeeper.server.auth.DigestAuthenticationProvider super:hunter2",
+            "Server { user_admin=hunter2;",
+            "+ curl -s -u admin:hunter2 http://zk:8080/commands/snapshot",
+            "setAcl /a auth:app:hunter2:cdrwa",
+            "<zk><password>hunter2</password></zk>",
+            "ssl.keystore.pass=hunter2",
+            "-Dtrust.pwd=hunter2",
             "sent eyJhbGciOiJSUzI1.eyJzdWIi.hunter2",
         ] {
             let shown = masked(line);
             assert!(!shown.contains("hunter2") && shown.contains(MASK) && shown.starts_with(&line[..5]), "{shown}");
         }
-        let plain = ["zookeeper.digest.enabled = true", "Server environment:user.name=zookeeper", "PWD=/data"];
+        let plain = [
+            "zookeeper.digest.enabled = true",
+            "Server environment:user.name=zookeeper",
+            "PWD=/data",
+            "bypass=true",
+            "peer zk-0:3888->zk-1:3888",
+        ];
         for line in include_str!("../fixtures/log/others-away.txt").lines().chain(plain) {
             assert_eq!(masked(line), line);
         }
