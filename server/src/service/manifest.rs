@@ -1,5 +1,7 @@
 //! An object of an ensemble, whole. Only those that the ensemble's own status names can be asked for.
 
+mod secrets;
+
 use app::{
     error::AppError,
     model::{
@@ -37,7 +39,10 @@ impl Services {
     async fn read_object(&self, name: &EnsembleName, object: &ObjectRef) -> Result<manifest::SeenObject> {
         let what = format!("could not read {} {} of {name}", object.kind, object.name);
         match self.cluster(&name.cluster)?.manifest(&name.namespace, object).await {
-            Ok(Some(seen)) => Ok(seen),
+            Ok(Some(mut seen)) => {
+                secrets::mask(&mut seen.value);
+                Ok(seen)
+            }
             Ok(None) | Err(WriteError::Gone { .. }) => {
                 Err(Error::new(AppError::NoObject { object: format!("{} {}", object.kind, object.name) }, what))
             }

@@ -12,6 +12,7 @@ pub use self::{
     known::{is_of_probe, known},
 };
 use crate::observed::{LastWords, Unreached};
+pub use secrets::{MASK, masked};
 
 /// What explains the failure, wherever it stands.
 const CAUSES: [(&str, ServerFault); 11] = [
