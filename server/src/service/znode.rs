@@ -107,7 +107,7 @@ impl Services {
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
         let read = async {
-            let session = self.session(cx, name).await?;
+            let session = self.session(cx, name, &path).await?;
             Ok(session.data_and_stat(&path).await?)
         };
         let (data, stat) = read.await.map_err(|trouble: Trouble| trouble.into_error(name, &path))?;
@@ -122,7 +122,7 @@ impl Services {
         query: &ZnodeQuery,
         reach: &[ZnodePath],
     ) -> Result<ZnodePage, Trouble> {
-        let session = self.session(cx, name).await?;
+        let session = self.session(cx, name, path).await?;
         let ancestry = path.ancestry();
         if ancestry.len() > DEEP && matches!(session.stats(&ancestry[ancestry.len() - 1..]).await?.first(), Some(Told::Gone)) {
             return Err(ReadError::NoNode.into());

@@ -122,7 +122,7 @@ impl Services {
     }
 
     pub(super) async fn session_of(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
-        self.session(cx, name).await.map_err(|error| Trouble::from(error).into_error(name, path))
+        self.session(cx, name, path).await.map_err(|error| Trouble::from(error).into_error(name, path))
     }
 
     /// Records writes with what undoes them, makes them, and records how that ended.

@@ -112,7 +112,7 @@ impl Services {
     }
 
     async fn tree(&self, cx: &OpContext, name: &EnsembleName, root: &ZnodePath, after: &str) -> Result<Tree, Trouble> {
-        let session = self.session(cx, name).await?;
+        let session = self.session(cx, name, root).await?;
         let last = (!after.is_empty()).then(|| join(root, after).unwrap_or_else(|_| root.clone()));
         let walk = Walk::resume(&session, root, last.as_ref()).await?;
         let mut tree = Tree { session, root: root.clone(), walk, next: None };

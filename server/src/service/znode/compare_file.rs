@@ -24,7 +24,9 @@ impl Services {
     pub async fn compare_file(&self, cx: &OpContext, name: &EnsembleName, records: &[Record]) -> Result<(Vec<Difference>, bool)> {
         records.iter().try_for_each(|record| cx.authorize_at(Verb::ZnodeRead, name, &record.path))?;
         let Some(Record { path: root, .. }) = records.first() else { return Ok((Vec::new(), true)) };
-        let session = self.session_of(cx, name, root).await?;
+        // Credentials that are for one part of the file must not open the others.
+        let common = root.ancestry().into_iter().rfind(|above| records.iter().all(|record| above.holds(&record.path)));
+        let session = self.session_of(cx, name, &common.unwrap_or_else(ZnodePath::root)).await?;
         let (mut rows, is_all) = differences(&session, root, records).await.map_err(|error| Trouble::from(error).into_error(name, root))?;
         let is_all = is_all && rows.len() <= ROWS;
         rows.truncate(ROWS);

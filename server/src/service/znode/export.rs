@@ -74,7 +74,7 @@ impl Export {
 
     /// What a piece had read before it failed is read again: the walk goes on behind the last znode that was handed out.
     async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Piece, Trouble> {
-        let session = services.session_for(rights, &self.name).await?;
+        let session = services.session_for(rights, &self.name, &self.root).await?;
         let mut walk = match self.walk.take() {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,

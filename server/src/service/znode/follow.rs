@@ -48,7 +48,7 @@ impl Services {
         let Following { path, query, watches } = page;
         let reach = cx.rights().paths(Verb::ZnodeRead, name);
         let read = async {
-            let session = self.session(cx, name).await?;
+            let session = self.session(cx, name, path).await?;
             let now = match session.stat(path).await {
                 Err(ReadError::NoNode) => ZnodeNow::Gone,
                 stat => ZnodeNow::There(stat?),

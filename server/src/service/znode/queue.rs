@@ -20,7 +20,7 @@ impl Services {
     /// Who holds what a znode is for, and who waits; nothing where it is no lock and no election.
     pub(super) async fn queue(&self, cx: &OpContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
         place(&page.levels.last()?.children.first()?.name)?;
-        let session = self.session(cx, name).await.ok()?;
+        let session = self.session(cx, name, &page.path).await.ok()?;
         let names = self.browsing.names.get(name, &session, &page.path, &page.stat).await.ok()?;
         let (kind, order) = in_order(&names.sorted)?;
         let first: Vec<ZnodePath> = order.iter().take(SHOWN).map(|name| page.path.child(name)).collect();

@@ -161,7 +161,10 @@ impl<'a> RestoreTarget<'a> {
     async fn session(&self) -> Result<Session> {
         self.cx.authorize(Verb::Admin, self.name)?;
         self.services.status_of(self.name)?;
-        self.services.session_also_as(&everywhere(OF_BACKUPS), self.name, self.login.as_ref()).await.map_err(|error| self.failed(error))
+        self.services
+            .session_also_as(&everywhere(OF_BACKUPS), self.name, &ZnodePath::root(), self.login.as_ref())
+            .await
+            .map_err(|error| self.failed(error))
     }
 
     fn failed(&self, trouble: impl Into<Trouble>) -> Error {

@@ -7,6 +7,7 @@ use app::model::{
     EnsembleName, Member, MemberState,
     access::{Binding, Credential, Rights, Role, Scheme, Scope},
     release::number,
+    znode::ZnodePath,
 };
 use secrecy::SecretString;
 use tracing::warn;
@@ -32,22 +33,28 @@ pub(super) fn everywhere(roles: &[Role]) -> Rights {
 }
 
 impl Services {
-    /// The session through which an ensemble's znodes are read and written for somebody.
-    pub(super) async fn session(&self, cx: &OpContext, name: &EnsembleName) -> Result<Session, NoSession> {
-        self.session_for(&cx.rights(), name).await
+    /// The session through which an ensemble's znodes are read and written for somebody, at and below `path`.
+    pub(super) async fn session(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
+        self.session_for(&cx.rights(), name, path).await
     }
 
     /// The same for whoever has these rights.
-    pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName) -> Result<Session, NoSession> {
-        self.session_also_as(rights, name, None).await
+    pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
+        self.session_also_as(rights, name, path, None).await
     }
 
     /// The same, with one more login that isn't stored. Sessions with and without it are never shared.
-    pub(super) async fn session_also_as(&self, rights: &Rights, name: &EnsembleName, extra: Option<&Login>) -> Result<Session, NoSession> {
+    pub(super) async fn session_also_as(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+        path: &ZnodePath,
+        extra: Option<&Login>,
+    ) -> Result<Session, NoSession> {
         let known = self.credentials.known();
         // Only ensembles that were made here have a super-user whose password is known.
         let has_super = self.present.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let is_meant = |credential: &Credential| credential.is_for(rights, name) && (has_super || credential.scheme != Scheme::Super);
+        let is_meant = |credential: &Credential| credential.is_for(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
         let mut own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
         // A session takes one name by SASL, and begins with one certificate: those that are meant for the fewest ensembles.
         for single in [Scheme::Sasl, Scheme::Tls] {
@@ -92,8 +99,9 @@ impl Services {
     /// Those of somebody's credentials that an AdminServer takes.
     pub(in crate::service) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
         let known = self.credentials.known();
-        let is_meant =
-            |credential: &Credential| credential.is_for(rights, name) && matches!(credential.scheme, Scheme::Digest | Scheme::Super);
+        let is_meant = |credential: &Credential| {
+            credential.is_for(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
+        };
         let own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
         self.logins(name, &own).await
     }

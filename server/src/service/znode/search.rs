@@ -36,7 +36,7 @@ impl Services {
     /// The next piece of a search for a page; the first one with how much there is to read at all: a server looks at every path to count them.
     pub async fn open_search(&self, cx: &OpContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
         let page = self.find_znodes(cx, name, query).await?;
-        let all = match self.session(cx, name).await {
+        let all = match self.session(cx, name, &page.path).await {
             Ok(session) if query.after.is_empty() => session.count(&page.path).await,
             _ => None,
         };
@@ -51,7 +51,7 @@ impl Services {
         self.status_of(name)?;
         let after = if query.after.is_empty() { None } else { Some(parse(&query.after)?).filter(|after| path.holds(after)) };
         let read = async {
-            let session = self.session(cx, name).await?;
+            let session = self.session(cx, name, &path).await?;
             let page = FindPage {
                 ensemble: name.clone(),
                 path: path.clone(),

@@ -43,7 +43,8 @@ impl Services {
 
     async fn measure_daily_as(&self, roles: &[Role], name: &EnsembleName) -> Result<()> {
         let mut path = ZnodePath::root();
-        let session = self.session_for(&everywhere(roles), name).await.map_err(|error| Trouble::from(error).into_error(name, &path))?;
+        let session =
+            self.session_for(&everywhere(roles), name, &path).await.map_err(|error| Trouble::from(error).into_error(name, &path))?;
         for _ in 0..DAILY_LEVELS {
             let usage = match self.store.todays_usage(name, &tree(&session, &path), self.clock.now()).await? {
                 Some(usage) => usage,

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Rights, Scope, Verb};
-use crate::model::{EnsembleName, Timestamp};
+use crate::model::{EnsembleName, Timestamp, znode::ZnodePath};
 
 /// A credential's id: a UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -95,9 +95,9 @@ impl Credential {
     /// Whom it can be for: whoever reads znodes, whoever changes them, administrators.
     pub const VERBS: [Verb; 3] = [Verb::ZnodeRead, Verb::ZnodeWrite, Verb::Admin];
 
-    /// Whether it is used for somebody with these rights.
-    pub fn is_for(&self, rights: &Rights, ensemble: &EnsembleName) -> bool {
-        self.scope.covers(ensemble) && rights.may(self.verb, ensemble)
+    /// Whether it is used for somebody with these rights, at and below a path.
+    pub fn is_for(&self, rights: &Rights, ensemble: &EnsembleName, path: &ZnodePath) -> bool {
+        self.scope.covers(ensemble) && rights.may_at(self.verb, ensemble, path)
     }
 }
 
@@ -143,12 +143,14 @@ mod tests {
         let orders = EnsembleName::new("alpha", "orders", "zk");
         let editor = Binding { role: Role::Editor, scope: "alpha/orders:/config".parse().unwrap() };
         let rights = Rights::new(vec![editor]);
-        assert!(credential("alpha/orders", Verb::ZnodeRead).is_for(&rights, &orders));
-        assert!(credential("*", Verb::ZnodeWrite).is_for(&rights, &orders));
-        assert!(!credential("*", Verb::Admin).is_for(&rights, &orders), "an editor is no administrator");
-        assert!(!credential("alpha/search", Verb::ZnodeRead).is_for(&rights, &orders), "it is for others");
+        let path = ZnodePath::parse("/config/a").unwrap();
+        assert!(!credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &ZnodePath::root()), "outside the editor's path");
+        assert!(credential("alpha/orders", Verb::ZnodeRead).is_for(&rights, &orders, &path));
+        assert!(credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &path));
+        assert!(!credential("*", Verb::Admin).is_for(&rights, &orders, &path), "an editor is no administrator");
+        assert!(!credential("alpha/search", Verb::ZnodeRead).is_for(&rights, &orders, &path), "it is for others");
         let token = rights.within(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
-        assert!(!credential("*", Verb::ZnodeWrite).is_for(&token, &orders), "a token has no more than it was given");
+        assert!(!credential("*", Verb::ZnodeWrite).is_for(&token, &orders, &path), "a token has no more than it was given");
     }
 
     #[test]

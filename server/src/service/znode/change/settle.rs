@@ -53,8 +53,8 @@ impl Services {
         if unknown.is_empty() {
             return;
         }
-        let Ok(session) = self.session(cx, name).await else { return };
         let paths: Vec<ZnodePath> = unknown.iter().map(|created| created.path.clone()).collect();
+        let Ok(session) = self.session(cx, name, &paths[0]).await else { return };
         for (created, told) in unknown.into_iter().zip(session.stats(&paths).await.unwrap_or_default()) {
             if let Told::Stat(stat) = told
                 && stat.version == 0
