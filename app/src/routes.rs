@@ -17,8 +17,8 @@ use std::fmt;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
-    account_change, add_account, bind_again, company, company_again, company_rule, company_rules, credentials, end_session, password,
-    people, remove_credential, revoke, sessions, token_again, tokens, unbind, why,
+    account_change, add_account, bind_again, company, company_again, company_rule, company_rules, confirm_credential, credentials,
+    end_session, password, people, remove_credential, revoke, sessions, token_again, tokens, unbind, why,
 };
 pub use action::action;
 pub use alerts::{

@@ -121,6 +121,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/company", post(company::add_rule))
         .route("/access/company/{id}/{change}", post(company::change_rule))
         .route("/access/credentials", post(credentials::add))
+        .route("/access/credentials/{id}/confirm", post(credentials::confirm))
         .route("/access/credentials/{id}/remove", post(credentials::remove))
         .route("/access/password", post(access::change_password))
         .route("/access/tokens", post(access::create_token))

@@ -4,7 +4,7 @@ use leptos::{either::Either, prelude::*};
 
 use super::access::Tabs;
 use crate::{
-    model::access::{Credential, CredentialForm, CredentialsPage, Scheme, Verb},
+    model::access::{Credential, CredentialForm, CredentialRow, CredentialsPage, Scheme, Verb},
     parts::PageTitle,
     routes, server_fns,
     state::{follow_panel, use_query, use_returned},
@@ -36,7 +36,7 @@ fn Body(page: CredentialsPage) -> impl IntoView {
     let table = if page.rows.is_empty() {
         Either::Left(view! { <Empty icon=IconName::Lock title=c.empty why=c.empty_why/> })
     } else {
-        let rows = page.rows.into_iter().map(|credential| view! { <Row credential/> }).collect_view();
+        let rows = page.rows.into_iter().map(|row| view! { <Row row/> }).collect_view();
         Either::Right(view! {
             <div class="scroll" tabindex="0" role="group" aria-labelledby="credentials">
                 <table class="tbl ppl">
@@ -71,15 +71,28 @@ fn Body(page: CredentialsPage) -> impl IntoView {
 }
 
 #[component]
-fn Row(credential: Credential) -> impl IntoView {
+fn Row(row: CredentialRow) -> impl IntoView {
+    let CredentialRow { credential, unconfirmed } = row;
     let w = &words().access;
     let c = &w.credential_page;
     let label = format!("{}: {}", c.remove, credential.user);
+    let confirm = (!unconfirmed.is_empty()).then(|| {
+        let options = unconfirmed.iter().map(|name| view! { <option>{name.to_string()}</option> }).collect_view();
+        view! {
+            <form class="stack" method="post" action=routes::confirm_credential(&credential.id).to_string()>
+                <p class="hint">{(c.unconfirmed)(unconfirmed.len() as u64)}</p>
+                <div class="row">
+                    <select class="in" name="ensemble" aria-label=c.scope>{options}</select>
+                    <button class="btn s">{c.confirm}</button>
+                </div>
+            </form>
+        }
+    });
     view! {
         <tr>
             <th scope="row" class="wraps">{credential.user}</th>
             <td>{(c.scheme)(credential.scheme)}</td>
-            <td class="wraps">{(w.part)(&credential.scope)}</td>
+            <td class="wraps">{(w.part)(&credential.scope)}{confirm}</td>
             <td>{(c.people)(credential.verb)}</td>
             <td>
                 <form method="post" action=routes::remove_credential(&credential.id).to_string()>

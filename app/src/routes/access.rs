@@ -52,6 +52,11 @@ pub fn credentials(form: &CredentialForm) -> Address {
     Address(format!("/access/credentials{}", query::of(form)))
 }
 
+/// Where a credential is confirmed for a new ensemble.
+pub fn confirm_credential(id: &CredentialId) -> Address {
+    Address(format!("/access/credentials/{}/confirm", part(&id.0)))
+}
+
 /// Where a credential is removed.
 pub fn remove_credential(id: &CredentialId) -> Address {
     Address(format!("/access/credentials/{}/remove", part(&id.0)))

@@ -148,6 +148,8 @@ pub struct Company {
 
 /// The page of credentials for ensembles.
 pub struct Credentials {
+    pub unconfirmed: fn(u64) -> String,
+    pub confirm: &'static str,
     pub note: &'static str,
     pub caption: &'static str,
     pub empty: &'static str,

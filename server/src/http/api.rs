@@ -142,6 +142,7 @@ fn addresses() -> OpenApiRouter<AppState> {
         .routes(routes!(group_rules::remove))
         .routes(routes!(credentials::list, credentials::add))
         .routes(routes!(credentials::remove))
+        .routes(routes!(credentials::confirm))
         .routes(routes!(sessions::list))
         .routes(routes!(sessions::end));
     let alerts = OpenApiRouter::new()

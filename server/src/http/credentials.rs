@@ -44,3 +44,20 @@ pub async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension
 pub async fn remove(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     lead(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
+
+/// The ensemble that a credential is confirmed for.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Confirmation {
+    ensemble: String,
+}
+
+/// Confirms one for a new ensemble.
+pub async fn confirm(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+    Form(form): Form<Confirmation>,
+) -> Response {
+    lead(services.confirm_credential(&cx, &CredentialId(id), &form.ensemble).await, &cx, &routes::credentials(&CredentialForm::default()))
+}

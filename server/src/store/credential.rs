@@ -1,6 +1,9 @@
 //! Credentials for ensembles. What is secret in them is encrypted with a key that is not in the database.
 
-use app::model::access::{Credential, CredentialId, Scheme, Scope, Verb};
+use app::model::{
+    Timestamp,
+    access::{Credential, CredentialId, Scheme, Scope, Verb},
+};
 use sqlx::types::Uuid;
 
 use super::{AuditIntent, Error, Result, Store, audit::append_done, error::ask, storable};
@@ -12,13 +15,17 @@ pub struct Sealed {
     pub credential: Credential,
     /// The password, encrypted; none for one that is kept elsewhere.
     pub password: Option<String>,
+    /// UIDs of the ensembles that an administrator confirmed it for.
+    pub confirmed_uids: Vec<String>,
+    /// If an earlier release stored it: ensembles created before this time count as confirmed.
+    pub confirmed_before: Option<Timestamp>,
 }
 
 impl Store {
     /// Every credential, the widest first.
     pub async fn credentials(&self) -> Result<Vec<Sealed>> {
         let rows = sqlx::query!(
-            "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed from zookeeper_credential
+            "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed, confirmed_uids, confirmed_before from zookeeper_credential
              order by cluster nulls first, namespace nulls first, ensemble nulls first, username, id"
         );
         let rows = ask("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
@@ -32,7 +39,12 @@ impl Store {
                 user: row.username,
                 verb: Verb::from_key(&row.used_for).ok_or_else(|| unreadable("a verb", &row.used_for))?,
             };
-            Ok(Sealed { credential, password: row.sealed })
+            Ok(Sealed {
+                credential,
+                password: row.sealed,
+                confirmed_uids: row.confirmed_uids,
+                confirmed_before: row.confirmed_before.map(Into::into),
+            })
         });
         self.all_or_error("zookeeper_credential", read)
     }
@@ -43,10 +55,12 @@ impl Store {
         ask("keep a credential", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
-                "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+                "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at,
+                     confirmed_uids, confirmed_before)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, null)
                  on conflict on constraint zookeeper_credential_once do update
-                 set id = excluded.id, used_for = excluded.used_for, sealed = excluded.sealed, created_at = excluded.created_at",
+                 set id = excluded.id, used_for = excluded.used_for, sealed = excluded.sealed, created_at = excluded.created_at,
+                     confirmed_uids = excluded.confirmed_uids, confirmed_before = null",
                 id,
                 cluster,
                 namespace,
@@ -56,6 +70,23 @@ impl Store {
                 new.credential.verb.key(),
                 new.password,
                 intent.at.to_datetime(),
+                &new.confirmed_uids,
+            );
+            row.execute(&mut *tx).await?;
+            append_done(&mut tx, intent).await?;
+            tx.commit().await
+        })
+        .await
+    }
+
+    /// Confirms a credential for one more ensemble, and records it.
+    pub async fn confirm_credential(&self, id: Uuid, uid: &str, intent: &AuditIntent) -> Result<()> {
+        ask("confirm a credential", async {
+            let mut tx = self.begin().await?;
+            let row = sqlx::query!(
+                "update zookeeper_credential set confirmed_uids = array_append(array_remove(confirmed_uids, $2), $2) where id = $1",
+                id,
+                uid,
             );
             row.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;

@@ -8,7 +8,7 @@ use crate::support::{
     members::Members,
     operations::serves,
     panel::{TestPanel, config, known, signed_in, test_cluster},
-    people::program,
+    people::{program, somebody},
     postgres::TestDatabase,
 };
 
@@ -32,7 +32,9 @@ async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
     // The same name once more is a new password, and a wrong one opens nothing.
     let second = add(&admin, credential("wrong")).await;
     assert_eq!(read(&editor, &ensemble, &path).await, closed);
-    let listed = admin.get("/credentials").await.1;
+    let mut listed = admin.get("/credentials").await.1;
+    // Other tests create ensembles meanwhile.
+    listed["items"][0].as_object_mut().unwrap().remove("unconfirmed").unwrap();
     assert_eq!(listed["items"], json!([{"id": second, "kind": "digest", "name": "app", "scope": "test", "usedFor": "znode_write"}]));
     assert_eq!(admin.ask("DELETE", &format!("/credentials/{first}")).send().await.unwrap().status(), 404);
     assert_eq!(admin.ask("DELETE", &format!("/credentials/{second}")).send().await.unwrap().status(), 204);
@@ -83,4 +85,21 @@ async fn an_ensemble_that_asks_for_sasl_takes_who_is_right_and_says_who_is_not()
     assert_eq!(read(&admin, &address, "/").await, refused);
     add(&admin, credential("open sesame")).await;
     assert_eq!(read(&admin, &address, "/").await.0, 200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn editor_of_one_path_uses_the_editors_credential_only_there() {
+    let (panel, _database) = signed_in().await;
+    let ensemble = known(&panel).await;
+    let admin = program(&panel, "admin", "*").await;
+    panel.until("it serves", async || admin.get(&ensemble).await.1["health"] == "serves").await;
+    let member = Members::shared().await.addresses[0].to_string();
+    let (own, other) = (guarded(&member, "app:sesame").await, guarded(&member, "app:sesame").await);
+    add(&admin, json!({"kind": "digest", "name": "app", "password": "sesame", "scope": "test", "usedFor": "znode_write"})).await;
+    let mei = somebody(&panel, "mei", "viewer", "test").await;
+    let bound = panel.post(&format!("/access/accounts/{}/bind", mei.id.0), &[("role", "editor"), ("scope", &format!("test:{own}"))]).await;
+    assert!(!TestPanel::leads_to(&bound).contains("problem"));
+
+    assert!(mei.read(&format!("{ensemble}/znodes?path={own}")).await.contains("a secret plan"));
+    assert_eq!(mei.get(&format!("{ensemble}/znodes?path={other}")).await.status(), 403);
 }

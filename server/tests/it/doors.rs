@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Addresses beside the pages that only people who are signed in may use, with something in place of each parameter.
-const PROGRAMS: [(&str, &str); 57] = [
+const PROGRAMS: [(&str, &str); 58] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -65,6 +65,7 @@ const PROGRAMS: [(&str, &str); 57] = [
     ("POST", "/access/company"),
     ("POST", "/access/company/nothing/nothing"),
     ("POST", "/access/credentials"),
+    ("POST", "/access/credentials/nothing/confirm"),
     ("POST", "/access/credentials/nothing/remove"),
     ("POST", "/access/password"),
     ("POST", "/access/tokens"),

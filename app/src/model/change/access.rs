@@ -14,7 +14,7 @@ pub use account::{
     AccountForm, AccountId, AccountKind, AccountRow, BindingId, BindingRow, PeoplePage, PeopleQuery, SessionRow, SessionsPage,
 };
 pub use company::{CompanyPage, CompanyPerson, CompanyQuery, EVERYBODY, GroupRule, GroupRuleForm, GroupRuleId, Provider};
-pub use credential::{Credential, CredentialForm, CredentialId, CredentialsPage, PemFault, Scheme, TlsFault};
+pub use credential::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, PemFault, Scheme, TlsFault};
 pub use fresh::Fresh;
 pub use rights::{Binding, Rights, least_of};
 pub use role::{Role, Verb, rule_book};

@@ -161,6 +161,8 @@ fn part(scope: &Scope) -> String {
 }
 
 const CREDENTIALS: Credentials = Credentials {
+    unconfirmed: |n| format!("Not used for {} yet. Confirm only those that you trust with it.", count(n, "new ensemble", "new ensembles")),
+    confirm: "Confirm",
     note: "for ensembles whose ACLs restrict access",
     caption: "Credentials that Menagerie uses to read and write znodes",
     empty: "No credentials",

@@ -163,6 +163,8 @@ fn part(scope: &Scope) -> String {
 }
 
 const CREDENTIALS: Credentials = Credentials {
+    unconfirmed: |n| format!("尚未用于 {n} 个新集群。请只确认可信的集群。"),
+    confirm: "确认",
     note: "用于 ACL 限制访问的集群",
     caption: "Menagerie 读写 znode 时使用的凭据",
     empty: "没有凭据",

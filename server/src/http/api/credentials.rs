@@ -9,7 +9,7 @@ use super::{
     access::Address,
     ensembles::whole,
     extract::{Body, Named},
-    wire::{Created, Credential, NewCredential, Page},
+    wire::{ConfirmCredential, Created, Credential, NewCredential, Page},
 };
 use crate::{
     context::OpContext,
@@ -26,7 +26,7 @@ pub(super) async fn list(
     Ok(whole(services.list_credentials(&cx)?))
 }
 
-/// Adds a credential. One of the same kind, name and scope is replaced, with its password.
+/// Adds a credential, for the ensembles that are in its scope now. One of the same kind, name and scope is replaced, with its password.
 #[utoipa::path(post, path = "/credentials", tag = "access", operation_id = "addCredential", request_body = NewCredential, responses((status = 201, body = Created)))]
 pub(super) async fn add(
     State(services): State<Arc<Services>>,
@@ -47,5 +47,18 @@ pub(super) async fn remove(
     Named(address): Named<Address>,
 ) -> Result<StatusCode, Refusal> {
     services.remove_credential(&cx, &CredentialId(address.id)).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Lets a credential be used for an ensemble that appeared after it was added. That ensemble's members receive the password.
+#[utoipa::path(post, path = "/credentials/{id}/confirm", tag = "access", operation_id = "confirmCredential", params(Address),
+    request_body = ConfirmCredential, responses((status = 204, description = "It is confirmed.")))]
+pub(super) async fn confirm(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Named(address): Named<Address>,
+    Body(body): Body<ConfirmCredential>,
+) -> Result<StatusCode, Refusal> {
+    services.confirm_credential(&cx, &CredentialId(address.id), &body.ensemble).await?;
     Ok(StatusCode::NO_CONTENT)
 }

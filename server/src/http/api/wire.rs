@@ -41,7 +41,7 @@ pub(super) use audit::{AuditChain, AuditEvent};
 pub(super) use backup::{Backup, NewRestore, Restore};
 pub(super) use client::Client;
 pub(super) use cluster::{Cluster, Offer};
-pub(super) use credential::{Credential, NewCredential};
+pub(super) use credential::{ConfirmCredential, Credential, NewCredential};
 pub(super) use ensemble::{Ensemble, EnsembleRow, KubeEvent};
 pub(super) use finding::FindingKind;
 pub(super) use group_rule::{Created, GroupRule, NewGroupRule};

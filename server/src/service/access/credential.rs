@@ -6,7 +6,8 @@ use std::sync::Arc;
 use app::{
     error::AppError,
     model::{
-        access::{Credential, CredentialForm, CredentialId, CredentialsPage, Scheme, Scope, Verb},
+        EnsembleName,
+        access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
         audit::AuditAction,
         create::{Field, FieldFault},
     },
@@ -79,15 +80,55 @@ impl Services {
     }
 
     /// Those within the part that one is an administrator of.
-    pub fn list_credentials(&self, cx: &OpContext) -> Result<Vec<Credential>> {
+    pub fn list_credentials(&self, cx: &OpContext) -> Result<Vec<CredentialRow>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
         let known = self.credentials.known();
-        let own = known.iter().map(|sealed| &sealed.credential).filter(|credential| rights.may_within(Verb::Admin, &credential.scope));
-        Ok(own.cloned().collect())
+        let own = known.iter().filter(|sealed| rights.may_within(Verb::Admin, &sealed.credential.scope));
+        let row = |sealed: &Sealed| {
+            let names = self.ensembles_in(&sealed.credential.scope).into_iter().map(|(name, _)| name);
+            CredentialRow {
+                credential: sealed.credential.clone(),
+                unconfirmed: names.filter(|name| !self.is_confirmed(sealed, name)).collect(),
+            }
+        };
+        Ok(own.map(row).collect())
     }
 
-    /// Keeps a credential. One of the same kind and name on the same part of the fleet is replaced.
+    /// Whether a credential may be used for the ensemble that has this name now.
+    pub(in crate::service) fn is_confirmed(&self, sealed: &Sealed, name: &EnsembleName) -> bool {
+        // Certificates and an ensemble's own super-user reveal nothing to an impostor.
+        let has_password = matches!(sealed.credential.scheme, Scheme::Digest | Scheme::Sasl);
+        let is_for_one = matches!(sealed.credential.scope, Scope::Ensemble(_));
+        let Some(observed) = self.present.observed(name) else { return false };
+        let is_older = sealed.confirmed_before.zip(observed.created_at).is_some_and(|(before, created_at)| created_at <= before);
+        !(has_password || is_for_one) || is_older || sealed.confirmed_uids.contains(&observed.uid)
+    }
+
+    /// Returns names and UIDs.
+    fn ensembles_in(&self, scope: &Scope) -> Vec<(EnsembleName, String)> {
+        let statuses = self.present.board.statuses();
+        statuses.iter().filter(|status| scope.covers(&status.name)).map(|status| (status.name.clone(), status.uid.clone())).collect()
+    }
+
+    /// Lets a credential be used for an ensemble that appeared after it was added.
+    pub async fn confirm_credential(&self, cx: &OpContext, id: &CredentialId, ensemble: &str) -> Result<()> {
+        let credential = self.find_credential(cx, id)?;
+        let found = self.ensembles_in(&credential.scope).into_iter().find(|(name, _)| name.to_string() == ensemble.trim());
+        let (name, uid) = found.ok_or_else(|| check::not_offered(Field::Scope, ensemble))?;
+        let mut after = told(&credential);
+        after["confirmed_uid"] = uid.as_str().into();
+        let intent =
+            AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now()).on(&name).changing(Some(told(&credential)), Some(after));
+        self.store.confirm_credential(check::id(&id.0, AppError::NoSuchGrant)?, &uid, &intent).await?;
+        self.refresh_credentials().await
+    }
+
+    fn find_credential(&self, cx: &OpContext, id: &CredentialId) -> Result<Credential> {
+        self.list_credentials(cx)?.into_iter().map(|row| row.credential).find(|credential| credential.id == *id).ok_or_else(missing)
+    }
+
+    /// Keeps a credential, for the ensembles that are in its scope now. One of the same kind and name on the same part of the fleet is replaced.
     pub async fn add_credential(&self, cx: &OpContext, form: &CredentialForm, typed: &Secrets) -> Result<CredentialId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let credential = read(form)?;
@@ -95,15 +136,15 @@ impl Services {
         let password = if credential.scheme.is_typed() { Some(self.closed(&credential, typed)?) } else { None };
         let id = Uuid::now_v7();
         let intent = AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now()).changing(None, Some(told(&credential)));
-        self.store.add_credential(id, &Sealed { credential, password }, &intent).await?;
+        let confirmed_uids = self.ensembles_in(&credential.scope).into_iter().map(|(_, uid)| uid).collect();
+        self.store.add_credential(id, &Sealed { credential, password, confirmed_uids, confirmed_before: None }, &intent).await?;
         self.refresh_credentials().await?;
         Ok(CredentialId(id.to_string()))
     }
 
     /// Forgets a credential. Sessions that used it are not used again.
     pub async fn remove_credential(&self, cx: &OpContext, id: &CredentialId) -> Result<()> {
-        let missing = || Error::new(AppError::NoSuchGrant, "could not find a credential");
-        let credential = self.list_credentials(cx)?.into_iter().find(|credential| credential.id == *id).ok_or_else(missing)?;
+        let credential = self.find_credential(cx, id)?;
         let intent = AuditIntent::new(cx, AuditAction::RemoveCredential, self.clock.now()).changing(Some(told(&credential)), None);
         if !self.store.remove_credential(check::id(&id.0, AppError::NoSuchGrant)?, &intent).await? {
             return Err(missing());
@@ -124,6 +165,10 @@ impl Services {
         let seal = self.credentials.seal.as_ref().ok_or_else(|| invalid(field, FieldFault::NoEncryptionKey))?;
         Ok(seal.close(&(&credential.scope, &credential.user, secret)))
     }
+}
+
+fn missing() -> Error {
+    Error::new(AppError::NoSuchGrant, "could not find a credential")
 }
 
 fn read(form: &CredentialForm) -> Result<Credential> {

@@ -101,6 +101,15 @@ impl Credential {
     }
 }
 
+/// A credential as administrators see it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CredentialRow {
+    /// The credential.
+    pub credential: Credential,
+    /// Ensembles in its scope that appeared after it was added. It isn't used for them until that is confirmed.
+    pub unconfirmed: Vec<EnsembleName>,
+}
+
 /// What an administrator types to add one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -119,7 +128,7 @@ pub struct CredentialForm {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CredentialsPage {
     /// Those within the part that one is an administrator of.
-    pub rows: Vec<Credential>,
+    pub rows: Vec<CredentialRow>,
     /// Parts of the fleet to choose from.
     pub scopes: Vec<String>,
     /// Whether passwords can be kept: they are encrypted with a key that the configuration names.

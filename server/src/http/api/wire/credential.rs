@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 /// As whom ensembles know Menagerie, while it reads and writes znodes for people.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000006", "kind": "digest", "name": "app", "scope": "alpha/orders", "usedFor": "znode_write"}))]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000006", "kind": "digest", "name": "app", "scope": "alpha/orders", "usedFor": "znode_write", "unconfirmed": ["alpha/orders/zk-new"]}))]
 pub struct Credential {
     pub id: String,
     /// `digest`, `sasl`, `tls`, or `super`: the ensemble's own super-user.
@@ -17,12 +17,15 @@ pub struct Credential {
     pub scope: String,
     /// For people who may do that there: `znode_read`, `znode_write` or `admin`.
     pub used_for: &'static str,
+    /// Ensembles in its scope that appeared after it was added. It isn't used for them until `confirmCredential`.
+    pub unconfirmed: Vec<String>,
 }
 
-impl From<access::Credential> for Credential {
-    fn from(credential: access::Credential) -> Self {
-        let access::Credential { id, scope, scheme, user, verb } = credential;
-        Self { id: id.0, kind: scheme.key(), name: user, scope: scope.to_string(), used_for: verb.key() }
+impl From<access::CredentialRow> for Credential {
+    fn from(row: access::CredentialRow) -> Self {
+        let access::Credential { id, scope, scheme, user, verb } = row.credential;
+        let unconfirmed = row.unconfirmed.iter().map(ToString::to_string).collect();
+        Self { id: id.0, kind: scheme.key(), name: user, scope: scope.to_string(), used_for: verb.key(), unconfirmed }
     }
 }
 
@@ -49,4 +52,14 @@ pub struct NewCredential {
     pub scope: String,
     #[schema(example = "znode_write")]
     pub used_for: String,
+}
+
+/// The ensemble that a credential is confirmed for.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"ensemble": "alpha/orders/zk-new"}))]
+pub struct ConfirmCredential {
+    /// `cluster/namespace/name`.
+    #[schema(example = "alpha/orders/zk-new")]
+    pub ensemble: String,
 }

@@ -20,6 +20,8 @@ pub(super) struct ByTls {
     way: Option<(u16, Tls)>,
     /// Whether there is no other.
     is_only: bool,
+    /// Whether the session sends passwords.
+    has_passwords: bool,
 }
 
 impl ByTls {
@@ -27,9 +29,9 @@ impl ByTls {
         self.way.is_some()
     }
 
-    /// The ways to a member, in order; nothing stands for the one without TLS. That is the last resort where a port that was declared does not answer.
+    /// The ways to a member, in order; nothing stands for the one without TLS. Passwords never fall back to it, or whoever can break TLS could read them.
     pub(super) fn ways(&self) -> Vec<Option<(u16, Tls)>> {
-        let plain = (!self.is_only).then_some(None);
+        let plain = (!(self.is_only || self.is_used() && self.has_passwords)).then_some(None);
         self.way.clone().map(Some).into_iter().chain(plain).collect()
     }
 
@@ -50,7 +52,8 @@ impl Services {
         let certificates = certificates.and_then(|text| Certificates::read(text.expose_secret()).ok());
         let beside = observed.startup.secure_port.filter(|_| certificates.as_ref().is_some_and(|certificates| certificates.signs_in));
         let port = if is_only { Some(observed.client_port) } else { beside };
-        ByTls { is_only, way: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))) }
+        let has_passwords = own.iter().any(|sealed| sealed.credential.scheme != Scheme::Tls);
+        ByTls { is_only, has_passwords, way: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))) }
     }
 
     /// Whether a member takes nobody without TLS, as was tried.
