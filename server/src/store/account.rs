@@ -102,7 +102,7 @@ async fn insert_first(tx: &mut PgConnection, name: &str, password_hash: &str, no
     let is_first = made.execute(&mut *tx).await?.rows_affected() == 1;
     if is_first {
         let bindings = sqlx::query!(
-            "insert into role_binding (id, account, role, created_at) values ($1, $3, 'admin', $4), ($2, $3, 'editor', $4)",
+            "insert into access_binding (id, account, role, created_at) values ($1, $3, 'admin', $4), ($2, $3, 'editor', $4)",
             Uuid::now_v7(),
             Uuid::now_v7(),
             id,

@@ -95,7 +95,7 @@ async fn a_panel_of_before_goes_on_with_its_tokens_and_never_takes_a_path_for_th
         );
         db.pool.execute(sqlx::AssertSqlSafe(token)).await.unwrap();
         let binding = format!(
-            "insert into role_binding (id, account, role, path, created_at)
+            "insert into access_binding (id, account, role, path, created_at)
              values (gen_random_uuid(), '00000000-0000-7000-8000-000000000001', '{role}', {path}, now())"
         );
         db.pool.execute(sqlx::AssertSqlSafe(binding)).await.unwrap();
@@ -105,4 +105,5 @@ async fn a_panel_of_before_goes_on_with_its_tokens_and_never_takes_a_path_for_th
     };
     assert_eq!((count("api_token").await, count("access_token").await), (1, 3));
     assert_eq!((count("account_binding").await, count("account_role").await), (0, 2));
+    assert_eq!((count("role_binding").await, count("access_binding").await), (0, 2));
 }

@@ -11,7 +11,7 @@ impl Store {
     pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<Changed> {
         ask("change who may do what", async {
             let mut tx = self.begin().await?;
-            sqlx::query!("lock table role_binding in share row exclusive mode").execute(&mut *tx).await?;
+            sqlx::query!("lock table access_binding in share row exclusive mode").execute(&mut *tx).await?;
             let mut changed = apply(&mut tx, change, now).await?;
             if changed == Changed::Done && takes_rights(change) && !has_admin(&mut tx).await? {
                 changed = Changed::LastAdmin;
@@ -54,7 +54,7 @@ async fn apply(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> 
         }
         AccessChange::Bind { id, account, binding } => super::insert::binding(tx, *id, *account, binding, now).await,
         AccessChange::Unbind { id } => {
-            Ok(one(sqlx::query!("delete from role_binding where id = $1", id).execute(tx).await?.rows_affected()))
+            Ok(one(sqlx::query!("delete from access_binding where id = $1", id).execute(tx).await?.rows_affected()))
         }
         AccessChange::EndSession { account, key } => {
             let ended = sqlx::query!("delete from web_session where id_hash = $1 and account = $2", &key[..], account);
@@ -96,7 +96,7 @@ async fn end_sessions(tx: &mut PgConnection, account: Uuid) -> sqlx::Result<()> 
 async fn has_admin(tx: &mut PgConnection) -> sqlx::Result<bool> {
     sqlx::query_scalar!(
         r#"select exists(
-             select 1 from role_binding b join account a on a.id = b.account
+             select 1 from access_binding b join account a on a.id = b.account
              where b.role = 'admin' and b.cluster is null and b.path is null and a.password_hash is not null and a.disabled_at is null
            ) as "any!""#
     )

@@ -36,7 +36,7 @@ pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new:
     }
     let [cluster, namespace, ensemble] = new.scope.parts();
     let added = sqlx::query!(
-        "insert into role_binding (id, account, role, cluster, namespace, ensemble, path, created_at)
+        "insert into access_binding (id, account, role, cluster, namespace, ensemble, path, created_at)
          values ($1, $2, $3, $4, $5, $6, $7, $8) on conflict do nothing",
         id,
         account,

@@ -64,7 +64,7 @@ impl Store {
 
     /// One binding, and whose it is.
     pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, app::model::access::Binding)>> {
-        let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from role_binding where id = $1", id);
+        let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
         let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;
         row.map(|row| Ok((row.account, binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?))).transpose()
     }
