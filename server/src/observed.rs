@@ -114,6 +114,13 @@ pub struct ObservedEnsemble {
     pub seen_at: Timestamp,
 }
 
+impl ObservedEnsemble {
+    /// When the ensemble began. Unknown for pods without a StatefulSet, whose `created_at` moves with every new pod.
+    pub fn began_at(&self) -> Option<Timestamp> {
+        self.created_at.filter(|_| self.stateful_set.is_some())
+    }
+}
+
 /// One member as Kubernetes tells it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ObservedMember {

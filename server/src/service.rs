@@ -17,6 +17,7 @@ mod moment;
 pub mod note;
 pub mod objects;
 pub mod operation;
+mod ownership;
 pub mod package;
 pub mod plan;
 pub mod pod_template;

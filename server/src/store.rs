@@ -49,8 +49,9 @@ pub use idempotency::{Kept, KeptAnswer};
 pub use note::View;
 pub use operation::{BeginError, Ending, Lease, NewOperation, Progress, Wished};
 pub use session::{SessionRow, session_key};
+pub use status_link::LinkTarget;
 pub use unreadable::UnreadableRows;
-pub use znode_change::Undo;
+pub use znode_change::{Incarnation, Undo};
 
 use error::ask;
 

@@ -42,8 +42,14 @@ impl Alerting {
 impl Services {
     /// Reads them anew, and answers the alerts. A change of one's own counts at once, another replica's when the loop comes by.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
-        self.alerting.mutes.send_replace(Arc::new(self.store.mutes(self.clock.now()).await?));
-        self.alerting.thresholds.send_replace(Arc::new(self.store.thresholds().await?));
+        let times = self.store.alert_setting_times().await?;
+        let is_outlived = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.is_outlived(scope, *at));
+        let mut mutes = self.store.mutes(self.clock.now()).await?;
+        mutes.retain(|mute| !is_outlived(&mute.on, &mute.id));
+        self.alerting.mutes.send_replace(Arc::new(mutes));
+        let mut thresholds = self.store.thresholds().await?;
+        thresholds.retain(|threshold| !is_outlived(&threshold.on, &threshold.id));
+        self.alerting.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
         alerts
             .retain(|alert| self.config.alerts.enabled && alert.on.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some()));

@@ -21,7 +21,7 @@ use app::{
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;
 
-use super::Services;
+use super::{Services, ownership::may_see_deleted};
 use crate::{
     archive::{Archive, Content},
     context::OpContext,
@@ -59,6 +59,9 @@ impl Services {
     pub async fn refresh_backups(&self) -> Result<()> {
         let mut known: HashMap<EnsembleName, Newest> = HashMap::new();
         for (name, span, backup) in self.store.newest_backups().await? {
+            if self.present.observed(&name).is_some() && !self.is_own_backup(&name, &backup) {
+                continue;
+            }
             let newest = known.entry(name).or_default();
             match backup.state {
                 BackupState::Done => {
@@ -78,15 +81,24 @@ impl Services {
 
     /// Each ensemble that serves and has no backup for this span of time.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
-        let (known, span) = (self.backups.0.borrow().clone(), self.span_at(self.clock.now()));
-        let is_due = |name: &EnsembleName| self.is_backed_up(name) && known.get(name).and_then(|newest| newest.span) < Some(span);
+        let known = self.backups.0.borrow().clone();
+        let now = self.clock.now();
+        let is_due =
+            |name: &EnsembleName| self.is_backed_up(name) && known.get(name).and_then(|newest| newest.span) < Some(self.span_at(name, now));
         let serving = self.present.board.statuses().into_iter().filter(|status| status.quorum.serving > 0);
         serving.map(|status| status.name.clone()).filter(is_due).collect()
     }
 
     /// When the span begins. As a time, and not as a count, spans keep their order when their length is changed.
-    fn span_at(&self, at: Timestamp) -> i64 {
-        at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS)
+    ///
+    /// An ensemble's first span begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
+    fn span_at(&self, name: &EnsembleName, at: Timestamp) -> i64 {
+        let start = at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS);
+        start.max(self.lifetime_start(name).ms())
+    }
+
+    fn is_own_backup(&self, name: &EnsembleName, backup: &Backup) -> bool {
+        self.is_of_present(name, backup.ensemble_uid.as_deref(), backup.at)
     }
 
     /// The last backup of each ensemble that has one.
@@ -107,10 +119,17 @@ impl Services {
         (self.is_backed_up(name) || last.is_some()).then_some(Backups { last, failed, can_download })
     }
 
-    /// Those of an ensemble, newest first.
+    /// Those of an ensemble, newest first. Administrators of the cluster also get those of deleted ensembles of its name.
     pub async fn list_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Backup>> {
         cx.authorize(Verb::View, name)?;
-        Ok(self.store.backups(name).await?)
+        self.visible_backups(cx, name).await
+    }
+
+    async fn visible_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+        let sees_all = may_see_deleted(&cx.rights(), name);
+        let mut backups = self.store.backups(name).await?;
+        backups.retain(|backup| sees_all || self.is_own_backup(name, backup));
+        Ok(backups)
     }
 
     /// Their page, which outlives the ensemble.
@@ -139,15 +158,15 @@ impl Services {
     /// The file of the one of that time, or of the newest.
     pub async fn open_backup(&self, cx: &OpContext, name: &EnsembleName, at: &str) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
-        let backup = self.find_backup(name, at).await?;
+        let backup = self.find_backup(cx, name, at).await?;
         let content = self.backup_content(name, backup.at).await?;
         Ok(Download { name: format!("{}-{}", name.name, Backup::file(backup.at)), bytes: Some(backup.bytes), content })
     }
 
-    async fn find_backup(&self, name: &EnsembleName, at: &str) -> Result<Backup> {
+    async fn find_backup(&self, cx: &OpContext, name: &EnsembleName, at: &str) -> Result<Backup> {
         let asked = OffsetDateTime::parse(at, &Rfc3339).ok().map(Timestamp::from);
         let is_meant = |backup: &Backup| backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == asked);
-        self.store.backups(name).await?.into_iter().find(is_meant).ok_or_else(|| blocked(BackupObstacle::NoBackup))
+        self.visible_backups(cx, name).await?.into_iter().find(is_meant).ok_or_else(|| blocked(BackupObstacle::NoBackup))
     }
 
     async fn backup_content(&self, name: &EnsembleName, at: Timestamp) -> Result<Content<'static>> {

@@ -4,7 +4,7 @@ use app::{
     error::AppError,
     model::{
         EnsembleName, Verb,
-        access::Fresh,
+        access::{Fresh, Scope},
         audit::AuditAction,
         status_link::{Availability, StatusLink, StatusLinkForm, StatusPage},
         timestamp::DAY,
@@ -22,26 +22,27 @@ use crate::{
     context::OpContext,
     error::{Error, Result},
     live::availability,
-    store::AuditIntent,
+    store::{AuditIntent, LinkTarget},
 };
 
 impl Services {
     /// Those of an ensemble.
     pub async fn list_status_links(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
-        Ok(self.store.status_links(name, self.clock.now()).await?)
+        let uid = self.status_of(name).ok().map(|status| status.uid.clone());
+        Ok(self.store.status_links(name, uid.as_deref(), self.clock.now()).await?)
     }
 
     /// Makes one, and answers its address: only the hash of its secret is kept.
     pub async fn create_status_link(&self, cx: &OpContext, name: &EnsembleName, form: &StatusLinkForm) -> Result<(StatusLink, Fresh)> {
         cx.authorize(Verb::Configure, name)?;
-        self.status_of(name)?;
+        let uid = self.status_of(name)?.uid.clone();
         let (now, key, whose) = (self.clock.now(), secret::for_address(), check::name(&form.name)?);
         let until = now.plus_ms(i64::from(check::days(&form.days)?) * DAY);
         let link = StatusLink { id: Uuid::now_v7().to_string(), name: whose, by: cx.actor.clone(), until };
         let after = json!({ "link": link.name, "until": until.rfc3339() });
         let intent = AuditIntent::new(cx, AuditAction::CreateStatusLink, now).on(name).changing(None, Some(after));
-        self.store.add_status_link(name, &link, &secret::hash_of(&key), &intent).await?;
+        self.store.add_status_link((name, &uid), &link, &secret::hash_of(&key), &intent).await?;
         let fresh = Fresh { name: link.name.clone(), secret: format!("{}{}", self.config.address(), routes::status(&key)) };
         Ok((link, fresh))
     }
@@ -59,8 +60,12 @@ impl Services {
     /// The page that a secret leads to.
     pub async fn open_status(&self, key: &str) -> Result<StatusPage> {
         let now = self.clock.now();
-        let ensemble = self.store.linked_ensemble(&secret::hash_of(key), now).await?;
-        let ensemble = ensemble.ok_or_else(|| Error::new(AppError::NoPage, "could not find a status link"))?;
+        let is_taken_over = |link: &LinkTarget| match &link.uid {
+            Some(uid) => self.status_of(&link.ensemble).is_ok_and(|status| status.uid != *uid),
+            None => self.is_outlived(&Scope::Ensemble(link.ensemble.clone()), link.written_at),
+        };
+        let link = self.store.linked_ensemble(&secret::hash_of(key), now).await?.filter(|link| !is_taken_over(link));
+        let ensemble = link.ok_or_else(|| Error::new(AppError::NoPage, "could not find a status link"))?.ensemble;
         let from = availability::first_day(now);
         let (verdicts, recorded) = tokio::try_join!(self.store.verdicts_since(&ensemble, from), self.store.recorded_days(&ensemble, from))?;
         let states: Vec<_> = verdicts.into_iter().map(|(at, health, underway)| (at, availability::of(health, underway))).collect();

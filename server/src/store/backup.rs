@@ -16,6 +16,8 @@ const SILENT_MS: i64 = 180_000;
 pub struct Claim {
     /// Of which ensemble.
     pub name: EnsembleName,
+    /// Its UID.
+    pub uid: String,
     /// When its span of time begins, in milliseconds: there is one for each.
     pub span: i64,
     /// When it was begun.
@@ -26,11 +28,11 @@ impl Store {
     /// Begins a backup. Only one of several replicas may; one that failed, or whose maker has not been heard of since, is begun again.
     pub async fn begin_backup(&self, claim: &Claim, given_up: Timestamp) -> Result<bool> {
         let row = sqlx::query!(
-            "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state)
-             values ($1, $2, $3, $4, $5, $5, 'running')
+            "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state, ensemble_uid)
+             values ($1, $2, $3, $4, $5, $5, 'running', $7)
              on conflict (cluster, namespace, ensemble, span) do update
              set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running', why = null, znodes = 0, bytes = 0, denied = 0,
-                 hidden_digests = 0
+                 hidden_digests = 0, ensemble_uid = $7
              where known.state <> 'done' and known.alive_at < $6",
             claim.name.cluster,
             claim.name.namespace,
@@ -38,6 +40,7 @@ impl Store {
             claim.span,
             claim.at.to_datetime(),
             given_up.to_datetime(),
+ claim.uid,
         );
         Ok(ask("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -68,8 +71,8 @@ impl Store {
     pub async fn backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         let rows = sqlx::query_as!(
             Row,
-            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why from backup
-             where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
+            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid
+             from backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
             name.cluster,
             name.namespace,
             name.name,
@@ -83,7 +86,7 @@ impl Store {
         let rows = sqlx::query_as!(
             Row,
             "select distinct on (cluster, namespace, ensemble, state, denied + hidden_digests = 0)
-                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why
+                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid
              from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
         );
         let mut rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
@@ -153,12 +156,22 @@ struct Row {
     hidden_digests: i64,
     precedes_drop: bool,
     why: Option<String>,
+    ensemble_uid: Option<String>,
 }
 
 impl Row {
     fn backup(&self) -> Result<Backup> {
         let [znodes, bytes, denied, hidden_digests] = [self.znodes, self.bytes, self.denied, self.hidden_digests].map(i64::cast_unsigned);
         let state = state_of(&self.state, self.why.clone())?;
-        Ok(Backup { at: self.began_at.into(), state, znodes, bytes, denied, hidden_digests, precedes_drop: self.precedes_drop })
+        Ok(Backup {
+            at: self.began_at.into(),
+            state,
+            znodes,
+            bytes,
+            denied,
+            hidden_digests,
+            precedes_drop: self.precedes_drop,
+            ensemble_uid: self.ensemble_uid.clone(),
+        })
     }
 }

@@ -15,7 +15,7 @@ pub struct Sealed {
     pub credential: Credential,
     /// The password, encrypted; none for one that is kept elsewhere.
     pub password: Option<String>,
-    /// UIDs of the ensembles that an administrator confirmed it for.
+    /// `cluster/namespace/name/UID` of the ensembles that an administrator confirmed it for.
     pub confirmed_uids: Vec<String>,
     /// If an earlier release stored it: ensembles created before this time count as confirmed.
     pub confirmed_before: Option<Timestamp>,

@@ -4,19 +4,36 @@ use app::model::{EnsembleName, Health, Timestamp, Underway, access::Scope, statu
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
+/// The ensemble that a link was made for.
+pub struct LinkTarget {
+    /// When the link was made, or taken over from an earlier release.
+    pub written_at: Timestamp,
+    /// The ensemble's name.
+    pub ensemble: EnsembleName,
+    /// Its UID; earlier releases recorded none.
+    pub uid: Option<String>,
+}
+
 impl Store {
     /// Adds one and records it, or neither.
-    pub async fn add_status_link(&self, name: &EnsembleName, link: &StatusLink, hash: &[u8], intent: &AuditIntent) -> Result<()> {
+    pub async fn add_status_link(
+        &self,
+        (name, uid): (&EnsembleName, &str),
+        link: &StatusLink,
+        hash: &[u8],
+        intent: &AuditIntent,
+    ) -> Result<()> {
         ask("add a status link", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
-                "insert into status_link (id, ensemble, hash, name, created_by, ends_at) values ($1, $2, $3, $4, $5, $6)",
+                "insert into status_link (id, ensemble, hash, name, created_by, ends_at, ensemble_uid) values ($1, $2, $3, $4, $5, $6, $7)",
                 link.id,
                 name.to_string(),
                 hash,
                 storable(&link.name, 100),
                 storable(&link.by, 100),
                 link.until.to_datetime(),
+                uid,
             );
             row.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
@@ -37,21 +54,28 @@ impl Store {
     }
 
     /// Those of an ensemble that have not ended, newest first.
-    pub async fn status_links(&self, name: &EnsembleName, now: Timestamp) -> Result<Vec<StatusLink>> {
+    pub async fn status_links(&self, name: &EnsembleName, uid: Option<&str>, now: Timestamp) -> Result<Vec<StatusLink>> {
         let rows = sqlx::query!(
-            "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2 order by id desc",
+            "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2
+                 and coalesce(ensemble_uid = $3, true) order by id desc",
             storable(&name.to_string(), 900),
             now.to_datetime(),
+            uid,
         );
         let rows = ask("read status links", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows.map(|row| StatusLink { id: row.id, name: row.name, by: row.created_by, until: row.ends_at.into() }).collect())
     }
 
-    /// The ensemble that a secret leads to now.
-    pub async fn linked_ensemble(&self, hash: &[u8], now: Timestamp) -> Result<Option<EnsembleName>> {
-        let row = sqlx::query_scalar!("select ensemble from status_link where hash = $1 and ends_at > $2", hash, now.to_datetime());
-        let scope = ask("read a status link", row.fetch_optional(&self.pool)).await?.and_then(|name| name.parse().ok());
-        Ok(if let Some(Scope::Ensemble(name)) = scope { Some(name) } else { None })
+    /// Returns the link that has a secret, unless it has ended.
+    pub async fn linked_ensemble(&self, hash: &[u8], now: Timestamp) -> Result<Option<LinkTarget>> {
+        let row = sqlx::query!(
+            "select written_at, ensemble, ensemble_uid from status_link where hash = $1 and ends_at > $2",
+            hash,
+            now.to_datetime()
+        );
+        let Some(row) = ask("read a status link", row.fetch_optional(&self.pool)).await? else { return Ok(None) };
+        let Ok(Scope::Ensemble(ensemble)) = row.ensemble.parse() else { return Ok(None) };
+        Ok(Some(LinkTarget { written_at: row.written_at.into(), ensemble, uid: row.ensemble_uid }))
     }
 
     /// Its verdicts from the last before a time on, the oldest first. They are cut out of the states, of which there may be 10,000.

@@ -25,19 +25,29 @@ pub struct Undo {
     pub completed_at: Option<Timestamp>,
 }
 
+/// One of the ensembles that have had a name.
+#[derive(Clone, Debug)]
+pub struct Incarnation {
+    /// Its UID.
+    pub uid: String,
+    /// Rows without a UID count from this time on.
+    pub since: Timestamp,
+}
+
 impl Store {
     /// Records a change before it is made, with what undoes it. Answers its number in the audit.
     pub async fn begin_znode_change(
         &self,
         intent: &AuditIntent,
-        (name, path): (&EnsembleName, &ZnodePath),
+        (name, uid, path): (&EnsembleName, &str, &ZnodePath),
         undo: Option<&str>,
     ) -> Result<i64> {
         ask("record a change of a znode", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             let row = sqlx::query!(
-                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo) values ($1, $2, $3, $4, $5, $6, $7)",
+                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8)",
                 number,
                 name.cluster,
                 name.namespace,
@@ -45,6 +55,7 @@ impl Store {
                 path.as_str(),
                 intent.at.to_datetime(),
                 undo,
+                uid,
             );
             row.execute(&mut *tx).await?;
             tx.commit().await?;
@@ -75,16 +86,18 @@ impl Store {
     }
 
     /// What is needed to undo a change of an ensemble's znodes.
-    pub async fn find_undo(&self, name: &EnsembleName, number: i64) -> Result<Option<Undo>> {
+    pub async fn find_undo(&self, name: &EnsembleName, of: &Incarnation, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
             r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
                from znode_change c
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome' and (o.result = 'done' or c.is_part)
-               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4"#,
+               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4 and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
             number,
             name.cluster,
             name.namespace,
             name.name,
+            of.uid,
+            of.since.to_datetime(),
         );
         let row = ask("read how to undo a change of a znode", row.fetch_optional(&self.pool)).await?;
         row.map(|row| {
@@ -99,7 +112,7 @@ impl Store {
     }
 
     /// The newest changes at and below a path, `most` at most.
-    pub async fn znode_changes(&self, name: &EnsembleName, at: &ZnodePath, most: i64) -> Result<Vec<ZnodeChanged>> {
+    pub async fn znode_changes(&self, name: &EnsembleName, of: &Incarnation, at: &ZnodePath, most: i64) -> Result<Vec<ZnodeChanged>> {
         let below = if at.as_str() == "/" { "/".to_owned() } else { format!("{at}/") };
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
@@ -108,6 +121,7 @@ impl Store {
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
                where c.cluster = $1 and c.namespace = $2 and c.ensemble = $3 and (c.path = $4 or starts_with(c.path, $5))
+                 and coalesce(c.ensemble_uid = $7, c.at >= $8)
                order by c.number desc limit $6"#,
             name.cluster,
             name.namespace,
@@ -115,6 +129,8 @@ impl Store {
             at.as_str(),
             below,
             most,
+            of.uid,
+            of.since.to_datetime(),
         );
         let rows = ask("read the changes of znodes", rows.fetch_all(&self.pool)).await?;
         let changed = rows.into_iter().map(|row| {

@@ -1,6 +1,7 @@
 //! Backups of znodes: made by themselves, once for all replicas, and good for a restore.
 
 mod gaps;
+mod ownership;
 
 use std::fs;
 
@@ -91,8 +92,8 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
     let store = Store::connect_lazy(&database.url().into()).unwrap();
     let name = EnsembleName::new("alpha", "orders", "zk");
     let at = |minutes: i64| Timestamp::from_ms(1_795_442_537_000 + minutes * 60_000);
-    let claim = |span, minutes| Claim { name: name.clone(), span, at: at(minutes) };
-    let backup = |state, minutes| Backup { state, znodes: 4, bytes: 200, ..Backup::begun(at(minutes)) };
+    let claim = |span, minutes| Claim { name: name.clone(), uid: "uid".into(), span, at: at(minutes) };
+    let backup = |state, minutes| Backup { state, znodes: 4, bytes: 200, ensemble_uid: Some("uid".into()), ..Backup::begun(at(minutes)) };
     let begun = async |span, minutes| store.begin_backup(&claim(span, minutes), at(minutes - 10)).await.unwrap();
     assert_eq!([begun(1, 0).await, begun(1, 1).await, begun(1, 11).await], [true, false, true]);
     let noted = async |span, minutes, state| store.note_backup(&claim(span, minutes), at(minutes), &backup(state, minutes)).await.unwrap();

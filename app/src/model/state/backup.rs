@@ -21,12 +21,24 @@ pub struct Backup {
     pub hidden_digests: u64,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
+    /// The UID of its ensemble; earlier releases recorded none.
+    #[serde(skip)]
+    pub ensemble_uid: Option<String>,
 }
 
 impl Backup {
     /// A backup that has just begun.
     pub const fn begun(at: Timestamp) -> Self {
-        Self { at, state: BackupState::Running, znodes: 0, bytes: 0, denied: 0, hidden_digests: 0, precedes_drop: false }
+        Self {
+            at,
+            state: BackupState::Running,
+            znodes: 0,
+            bytes: 0,
+            denied: 0,
+            hidden_digests: 0,
+            precedes_drop: false,
+            ensemble_uid: None,
+        }
     }
 
     /// Whether it is done, and no ACL kept anything back.

@@ -80,6 +80,17 @@ pub struct Series {
 }
 
 impl Series {
+    /// Drops the points that end before a time, and lines that have no others.
+    #[must_use]
+    pub fn without_before(mut self, since: Timestamp) -> Self {
+        let earlier = (0..self.points).take_while(|point| self.at(point + 1) <= since).count();
+        self.lines.retain_mut(|line| {
+            line.values.iter_mut().take(earlier).for_each(|value| *value = None);
+            earlier == 0 || line.values.iter().any(Option::is_some)
+        });
+        self
+    }
+
     /// Without any value.
     pub const fn new(from: Timestamp, span_ms: i64, step_ms: i64) -> Self {
         Self { from, step_ms, points: (span_ms / step_ms) as usize, lines: Vec::new() }

@@ -58,7 +58,9 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
             "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",
         ),
         BackupObstacle::Running => ("Another backup or restore is running.", "Wait until it has finished."),
-        BackupObstacle::NoBackup => ("There is no such backup.", "Choose one from the list of backups."),
+        BackupObstacle::NoBackup => {
+            ("There is no such backup.", "Choose one from the list. For those of a deleted ensemble, ask an administrator of the cluster.")
+        }
         BackupObstacle::Unreadable => ("The backup's file can't be read.", "Run menagerie check to test the folder or bucket."),
         BackupObstacle::NoTarget => {
             ("The ensemble to restore into can't be read.", "Name it as cluster/namespace/name, and wait until it is healthy.")

@@ -53,7 +53,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
     let (what, so) = match obstacle {
         BackupObstacle::Off => ("此集群未配置备份。", "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"),
         BackupObstacle::Running => ("另一个备份或恢复正在进行。", "请等待其完成。"),
-        BackupObstacle::NoBackup => ("没有这个备份。", "请从备份列表中选择。"),
+        BackupObstacle::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),
         BackupObstacle::Unreadable => ("无法读取备份文件。", "请运行 menagerie check 检查目录或存储桶。"),
         BackupObstacle::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
         BackupObstacle::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),

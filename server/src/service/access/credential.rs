@@ -101,14 +101,18 @@ impl Services {
         let has_password = matches!(sealed.credential.scheme, Scheme::Digest | Scheme::Sasl);
         let is_for_one = matches!(sealed.credential.scope, Scope::Ensemble(_));
         let Some(observed) = self.present.observed(name) else { return false };
-        let is_older = sealed.confirmed_before.zip(observed.created_at).is_some_and(|(before, created_at)| created_at <= before);
-        !(has_password || is_for_one) || is_older || sealed.confirmed_uids.contains(&observed.uid)
+        let is_older = sealed.confirmed_before.is_some_and(|before| observed.began_at().is_none_or(|began_at| began_at <= before));
+        !(has_password || is_for_one) || is_older || sealed.confirmed_uids.contains(&qualified(name, &observed.uid))
     }
 
-    /// Returns names and UIDs.
+    /// Returns names and qualified UIDs.
     fn ensembles_in(&self, scope: &Scope) -> Vec<(EnsembleName, String)> {
         let statuses = self.present.board.statuses();
-        statuses.iter().filter(|status| scope.covers(&status.name)).map(|status| (status.name.clone(), status.uid.clone())).collect()
+        statuses
+            .iter()
+            .filter(|status| scope.covers(&status.name))
+            .map(|status| (status.name.clone(), qualified(&status.name, &status.uid)))
+            .collect()
     }
 
     /// Lets a credential be used for an ensemble that appeared after it was added.
@@ -165,6 +169,11 @@ impl Services {
         let seal = self.credentials.seal.as_ref().ok_or_else(|| invalid(field, FieldFault::NoEncryptionKey))?;
         Ok(seal.close(&(&credential.scope, &credential.user, secret)))
     }
+}
+
+/// Pods without a StatefulSet have their name in place of a UID, and another namespace may have the same.
+fn qualified(name: &EnsembleName, uid: &str) -> String {
+    format!("{name}/{uid}")
 }
 
 fn missing() -> Error {

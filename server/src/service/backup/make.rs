@@ -33,19 +33,19 @@ impl Services {
     /// Makes the backup that is due, unless another replica does.
     pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
         let at = self.clock.now().whole_second();
-        let claim = Claim { name: name.clone(), span: self.span_at(at), at };
+        let claim = Claim { name: name.clone(), uid: self.status_of(name)?.uid.clone(), span: self.span_at(name, at), at };
         if self.claim(&claim).await? { self.make_backup(&claim).await } else { Ok(()) }
     }
 
     /// Begins one for somebody, who need not wait for its end.
     pub async fn back_up(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName) -> Result<Backup> {
         cx.authorize(Verb::Admin, name)?;
-        self.status_of(name)?;
+        let uid = self.status_of(name)?.uid.clone();
         if !self.is_backed_up(name) {
             return Err(blocked(BackupObstacle::Off));
         }
         let at = self.clock.now().whole_second();
-        let claim = Claim { name: name.clone(), span: at.ms(), at };
+        let claim = Claim { name: name.clone(), uid, span: at.ms(), at };
         if !self.claim(&claim).await? {
             return Err(blocked(BackupObstacle::Running));
         }
@@ -87,10 +87,15 @@ impl Services {
     /// One whose file stays is not forgotten, and so is tried again after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
         let keep = self.config.backup.keep.into();
-        for at in retention::before_drops(&self.store.backups(name).await?, keep) {
+        // Those of a deleted ensemble of this name stay.
+        let own = || async {
+            let all = self.store.backups(name).await?;
+            Ok::<Vec<_>, Error>(all.into_iter().filter(|backup| self.is_own_backup(name, backup)).collect())
+        };
+        for at in retention::before_drops(&own().await?, keep) {
             self.store.mark_backup_before_drop(name, at).await?;
         }
-        for at in retention::expired(&self.store.backups(name).await?, keep) {
+        for at in retention::expired(&own().await?, keep) {
             self.archive()?.remove(&key(name, at)).await.map_err(|error| Error::internal("could not remove a file").because(error))?;
             self.store.forget_backup(name, at).await?;
         }

@@ -28,13 +28,15 @@ impl Services {
     pub async fn list_restores(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
-        Ok(self.store.restores(name).await?.into_iter().filter(|restore| rights.may(Verb::View, &restore.into)).collect())
+        let since = self.visible_since(&rights, name);
+        let is_visible = |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
+        Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
     }
 
     /// Begins a restore. One that failed is gone on with by asking for it again.
     pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
         cx.authorize(Verb::Admin, name)?;
-        let backup = self.find_backup(name, &form.at).await?;
+        let backup = self.find_backup(cx, name, &form.at).await?;
         let backup_at = backup.at;
         let Ok(Scope::Ensemble(into)) = form.into.trim().parse() else { return Err(blocked(BackupObstacle::NoTarget)) };
         cx.authorize(Verb::Admin, &into)?;

@@ -144,7 +144,8 @@ impl Services {
         // The undo of a change that creates znodes is stored once they are known.
         let whole = undo.as_ref().and_then(|undo| undo.to_json(writes.len(), &[]));
         let intent = AuditIntent::new(cx, about.action, self.clock.now()).on(name).because(about.reason).changing(None, Some(about.about));
-        let number = self.store.begin_znode_change(&intent, (name, &about.path), whole.as_deref()).await?;
+        let uid = self.status_of(name)?.uid.clone();
+        let number = self.store.begin_znode_change(&intent, (name, &uid, &about.path), whole.as_deref()).await?;
         let (services, actor, name, path, undoes) = (self.clone(), cx.clone(), name.clone(), about.path, about.undoes);
         let counters: Vec<Counter> = counters::of_writes(&writes).chain(about.counters).collect();
         let act = async move {

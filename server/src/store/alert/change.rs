@@ -1,5 +1,7 @@
 //! What people do about alerts: each change in one transaction with its audit row.
 
+use std::collections::HashMap;
+
 use app::model::{
     Timestamp,
     alert::{Mute, Threshold},
@@ -39,7 +41,8 @@ impl Store {
                 }
                 AlertChange::Unmute(id) => sqlx::query!("delete from alert_mute where id = $1", id).into(),
                 AlertChange::SetThreshold(one) => Some(sqlx::query!(
-                    "insert into alert_threshold values ($1, sha256($2), $3) on conflict (target) do update set id = excluded.id, body = excluded.body",
+                    "insert into alert_threshold values ($1, sha256($2), $3) on conflict (target) do update set id = excluded.id, body = excluded.body,
+                         written_at = now()",
                     one.id,
                     format!("{} {} {}", one.rule.key(), one.on, one.labels).into_bytes(),
                     json!(one).to_string(),
@@ -63,6 +66,15 @@ impl Store {
         let rows = sqlx::query!("select id, body from alert_mute where ends_at > $1 order by ends_at", now.to_datetime());
         let rows = ask("read mutes", rows.fetch_all(&self.pool)).await?;
         Ok(rows.iter().filter_map(|row| self.read_json("alert_mute", &row.id, &row.body)).collect())
+    }
+
+    /// Returns when each mute and threshold was written, by its ID.
+    pub async fn alert_setting_times(&self) -> Result<HashMap<String, Timestamp>> {
+        let rows = sqlx::query!(
+            r#"select id as "id!", written_at as "written_at!" from alert_mute union all select id, written_at from alert_threshold"#
+        );
+        let rows = ask("read the times of mutes and thresholds", rows.fetch_all(&self.pool)).await?;
+        Ok(rows.into_iter().map(|row| (row.id, row.written_at.into())).collect())
     }
 
     /// All thresholds, the oldest first.

@@ -72,10 +72,11 @@ async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &
     let file = folder.join(name.to_string()).join(Backup::file(at));
     fs::create_dir_all(file.parent().unwrap()).unwrap();
     let bytes = fs::copy(repository(FILE), file).unwrap();
-    let claim = Claim { name: name.clone(), span: 0, at };
+    let claim = Claim { name: name.clone(), uid: String::new(), span: 0, at };
     assert!(database.store.begin_backup(&claim, at).await.unwrap());
     let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::begun(at) };
     assert!(database.store.note_backup(&claim, at, &backup).await.unwrap());
+    sqlx::query("update backup set ensemble_uid = null").execute(&database.pool).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -12,7 +12,7 @@ use app::model::{
 use flate2::read::GzDecoder;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use server::{clock::Clock, config::BackupConfig, maintain::verify_audit, zk::znodes::Write};
+use server::{clock::Clock, config::BackupConfig, maintain::verify_audit, store::Incarnation, zk::znodes::Write};
 use sqlx::Executor;
 
 use super::{differences, restore_dump};
@@ -73,16 +73,21 @@ pub async fn row_counts(database: &TestDatabase) -> BTreeMap<String, i64> {
     counts
 }
 
+fn recording() -> Recording {
+    serde_json::from_reader(GzDecoder::new(File::open(repository("end2end/released").join(ANSWERS)).unwrap())).unwrap()
+}
+
 async fn restored() -> (TestDatabase, Recording) {
     let database = TestDatabase::without_schema().await;
     restore_dump(&database, DUMP);
     let before = row_counts(&database).await;
     assert!(before.iter().all(|(table, rows)| *rows > 0 || table == "first_link"), "{before:?}");
     database.store.migrate().await.unwrap();
-    let after = row_counts(&database).await;
+    let mut after = row_counts(&database).await;
+    // Its old name is a filtered view.
+    after.insert("role_binding".into(), after["access_binding"]);
     assert!(before.iter().all(|(table, rows)| after.get(table) == Some(rows)), "{before:?} became {after:?}");
-    let answers = File::open(repository("end2end/released").join(ANSWERS)).unwrap();
-    (database, serde_json::from_reader(GzDecoder::new(answers)).unwrap())
+    (database, recording())
 }
 
 /// Moves the ends of tokens, sessions and the like forward by the age of the recording, so that the test doesn't expire.
@@ -115,10 +120,11 @@ async fn stop_aging(database: &TestDatabase) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_shows_what_the_released_build_showed() {
+    // As in an upgrade, the ensemble is there before the migrations run.
+    let (ensemble, backups) = (TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
     let (database, recording) = restored().await;
     extend_lifetimes(&database, &recording).await;
     stop_aging(&database).await;
-    let (ensemble, backups) = (TestEnsemble::plain_in(&recording.namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
     let mut config = config(&database.url(), vec![test_cluster()]);
     config.backup =
         BackupConfig { folder: Some(backups.path().into()), ensembles: vec!["test/none".parse().unwrap()], ..BackupConfig::default() };
@@ -179,10 +185,11 @@ async fn released_database_is_read_whole_by_the_store() {
     let last_hour = store.read_series(&name, Series::new(recording.at.plus_ms(-HOUR).floor(10_000), HOUR, 10_000)).await.unwrap();
     assert!(!last_hour.lines.is_empty());
     store.unsettled_alerts().await.unwrap();
-    let changes = store.znode_changes(&name, &ZnodePath::root(), 100).await.unwrap();
+    let any = Incarnation { uid: String::new(), since: Timestamp::from_ms(0) };
+    let changes = store.znode_changes(&name, &any, &ZnodePath::root(), 100).await.unwrap();
     assert_eq!(changes.len(), 2);
     for change in changes {
-        let undo = store.find_undo(&name, change.number).await.unwrap().unwrap();
+        let undo = store.find_undo(&name, &any, change.number).await.unwrap().unwrap();
         assert_eq!(serde_json::from_str::<Vec<Write>>(&undo.writes.unwrap()).unwrap().len(), 1);
     }
     assert_eq!(store.unreadable.counts(), []);

@@ -31,7 +31,7 @@ pub struct Backup {
 impl From<backup::Backup> for Backup {
     fn from(backup: backup::Backup) -> Self {
         let complete = backup.is_complete();
-        let backup::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop } = backup;
+        let backup::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
         Self {
             at: at.rfc3339(),
             state: state.key(),

@@ -23,7 +23,7 @@ impl Services {
         let path = parse(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let rights = cx.rights();
-        let mut changes = self.store.znode_changes(name, &path, SHOWN).await?;
+        let mut changes = self.store.znode_changes(name, &self.incarnation(&rights, name), &path, SHOWN).await?;
         for change in &mut changes {
             change.undoable &= rights.may_at(Verb::ZnodeWrite, name, &change.path) || rights.may_at(Verb::ZnodeDelete, name, &change.path);
         }

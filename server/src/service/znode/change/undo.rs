@@ -26,7 +26,11 @@ impl Services {
     /// Brings back what there was before a completed change, or before the completed part of one.
     pub async fn undo_znode_change(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, number: i64) -> Result<Changed> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let undo = self.store.find_undo(name, number).await?.ok_or_else(|| blocked(&ZnodePath::root(), ZnodeObstacle::NotKept))?;
+        let undo = self
+            .store
+            .find_undo(name, &self.incarnation(&cx.rights(), name), number)
+            .await?
+            .ok_or_else(|| blocked(&ZnodePath::root(), ZnodeObstacle::NotKept))?;
         cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
         if undo.is_undone {
             return Err(blocked(&undo.path, ZnodeObstacle::Superseded));

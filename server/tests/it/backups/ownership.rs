@@ -1,0 +1,65 @@
+//! A new ensemble gets nothing of a deleted one of its name.
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use kube::api::{DeleteParams, ObjectMeta, PostParams};
+use reqwest::Client;
+
+use super::*;
+use crate::support::kazoo::kazoo;
+
+/// Replaces the StatefulSet by one with another UID. The pod stays, which spares a second start.
+async fn recreate(ensemble: &TestEnsemble) -> String {
+    let sets = ensemble.stateful_sets();
+    let old = sets.get("zk").await.unwrap();
+    sets.delete("zk", &DeleteParams::orphan()).await.unwrap();
+    until("it is gone", 120, async || sets.get_opt("zk").await.unwrap().is_none()).await;
+    let metadata = ObjectMeta { name: old.metadata.name, labels: old.metadata.labels, ..ObjectMeta::default() };
+    sets.create(&PostParams::default(), &StatefulSet { metadata, spec: old.spec, status: None }).await.unwrap().metadata.uid.unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
+    let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let mut config = config(&database.url(), vec![ensemble.cluster()]);
+    config.backup = BackupConfig { folder: Some(folder.path().into()), keep: 1, ..BackupConfig::default() };
+    let panel = TestPanel::start(config).await;
+    panel.sign_in().await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    serves(services, &name).await;
+    let guarded = "zk.create('/guarded', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])";
+    kazoo(&ensemble.client_address().await, "/", &[guarded]).await;
+    let team = format!("test/{}", ensemble.namespace);
+    let (admin, editor) = (program(&panel, "admin", &team).await, program(&panel, "editor", &team).await);
+    let cluster_admin = program(&panel, "admin", "test").await;
+    let at = |rest: &str| format!("/ensembles/{name}/{rest}");
+    let backups = async |who: &crate::support::people::Program| who.get(&at("backups")).await.1["items"].as_array().unwrap().clone();
+
+    let credential = json!({"kind": "digest", "name": "app", "password": "sesame", "scope": team, "usedFor": "znode_read"});
+    let credential = admin.post("/credentials", &credential).await.1["id"].as_str().unwrap().to_owned();
+    assert_eq!(editor.get(&at("znode?path=/guarded")).await.0, 200);
+    let change = editor.post(&at("znode/create"), &json!({"path": "/a", "reason": "x"})).await.1["number"].clone();
+    let (status, link) = admin.post(&at("status-links"), &json!({"name": "shop", "days": 1})).await;
+    assert_eq!(status, 201, "{link}");
+    let link = format!("{}/status?key={}", panel.url, link["secret"].as_str().unwrap().rsplit('=').next().unwrap());
+    assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 200);
+    until("a backup begins", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
+    until("it is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
+    let old = backups(&admin).await[0]["at"].clone();
+
+    let uid = recreate(&ensemble).await;
+    until("the new one is seen", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid)).await;
+    serves(services, &name).await;
+
+    assert_eq!(editor.get(&at("znode?path=/guarded")).await.0, 403);
+    assert!(admin.get("/credentials").await.1["items"][0]["unconfirmed"].as_array().unwrap().contains(&json!(name.to_string())));
+    assert_eq!(admin.post(&format!("/credentials/{credential}/confirm"), &json!({"ensemble": name.to_string()})).await.0, 204);
+    assert_eq!(editor.get(&at("znode?path=/guarded")).await.0, 200);
+    assert_eq!(editor.post(&at("znode/undo"), &json!({"number": change})).await.0, 409);
+    assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 404);
+
+    until("its own backup begins", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
+    until("it is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
+    assert!(backups(&admin).await.iter().all(|backup| backup["at"] != old));
+    assert!(backups(&cluster_admin).await.iter().any(|backup| backup["at"] == old), "retention is per ensemble");
+}
