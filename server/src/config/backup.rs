@@ -28,6 +28,10 @@ pub struct BackupConfig {
     pub every_hours: u16,
     /// How many of an ensemble are kept.
     pub keep: u16,
+    /// Minutes after which one fails.
+    pub max_minutes: u16,
+    /// The size of a compressed file at which it fails, in MiB.
+    pub max_mib: u32,
     /// Of which ensembles.
     pub ensembles: Vec<Scope>,
 }
@@ -86,12 +90,25 @@ pub struct AzureConfig {
 
 impl Default for BackupConfig {
     fn default() -> Self {
-        Self { folder: None, s3: None, gcs: None, azure: None, every_hours: 24, keep: 14, ensembles: vec![Scope::Everything] }
+        Self {
+            folder: None,
+            s3: None,
+            gcs: None,
+            azure: None,
+            every_hours: 24,
+            keep: 14,
+            max_minutes: 120,
+            max_mib: 8_192,
+            ensembles: vec![Scope::Everything],
+        }
     }
 }
 
 impl BackupConfig {
     pub(super) fn check(&self) -> Result<(), ConfigError> {
+        if self.max_minutes == 0 || self.max_mib == 0 {
+            return Err(wrong(if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" }, "must be above zero"));
+        }
         let places =
             [("folder", self.folder.is_some()), ("s3", self.s3.is_some()), ("gcs", self.gcs.is_some()), ("azure", self.azure.is_some())];
         let mut given = places.into_iter().filter_map(|(key, is_given)| is_given.then_some(key));

@@ -83,10 +83,16 @@ impl Services {
     pub fn due_backups(&self) -> Vec<EnsembleName> {
         let known = self.backups.0.borrow().clone();
         let now = self.clock.now();
+        // Another try in the same span would only meet the limit again.
+        let met_limit = |name: &EnsembleName| {
+            let failed =
+                known.get(name).and_then(|newest| newest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.span_at(name, now));
+            failed.and_then(|failed| failed.state.why()).is_some_and(|why| why.contains("(backup.max_"))
+        };
         let is_due =
             |name: &EnsembleName| self.is_backed_up(name) && known.get(name).and_then(|newest| newest.span) < Some(self.span_at(name, now));
         let serving = self.present.board.statuses().into_iter().filter(|status| status.quorum.serving > 0);
-        serving.map(|status| status.name.clone()).filter(is_due).collect()
+        serving.map(|status| status.name.clone()).filter(|name| is_due(name) && !met_limit(name)).collect()
     }
 
     /// When the span begins. As a time, and not as a count, spans keep their order when their length is changed.

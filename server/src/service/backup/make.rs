@@ -127,8 +127,20 @@ impl Packing<'_> {
             }
         };
         self.backup.bytes += bytes.len() as u64;
+        self.check_limits()?;
         self.report_progress().await?;
         Ok(Some(bytes.into()))
+    }
+
+    fn check_limits(&self) -> io::Result<()> {
+        let config = &self.services.config.backup;
+        if self.backup.bytes > u64::from(config.max_mib) << 20 {
+            return Err(io::Error::other(format!("it is larger than {} MiB (backup.max_mib)", config.max_mib)));
+        }
+        if self.claim.at.seconds_until(self.services.clock.now()) > i64::from(config.max_minutes) * 60 {
+            return Err(io::Error::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes)));
+        }
+        Ok(())
     }
 
     /// Reads the stored file as a restore would. One that fails is removed.
