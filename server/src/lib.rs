@@ -81,6 +81,7 @@ pub async fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken
         database_fault: watch::Sender::new(None),
         operations_wake: Notify::new(),
         present,
+        recent_clients: Default::default(),
         recent_pages: Default::default(),
         recent_counts: Default::default(),
         started: clock.now(),

@@ -62,6 +62,8 @@ pub struct Services {
     pub recent_pages: fleet::RecentPages,
     /// Counts around every page that were just made.
     pub recent_counts: viewer::RecentCounts,
+    /// What members said about their clients a moment ago.
+    pub recent_clients: clients::RecentClients,
     /// What is counted.
     pub metrics: Arc<Metrics>,
     /// Actions of OpenSaola that it may have collected since, kept fresh by `task::actions`.

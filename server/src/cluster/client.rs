@@ -47,6 +47,7 @@ pub struct Cluster {
     pub(super) ways: Ways,
     pub(super) doubts: Doubts,
     pub(super) permissions: Permissions,
+    pub(super) pods_by_address: super::client_pod::PodsByAddress,
     changes: Changes,
     pulse: Mutex<Pulse>,
 }
@@ -75,6 +76,7 @@ impl Cluster {
             ways: Ways::default(),
             doubts: Doubts::default(),
             permissions: Permissions::default(),
+            pods_by_address: Default::default(),
             changes: Changes::default(),
             pulse: Mutex::default(),
         }

@@ -1,19 +1,44 @@
 //! The pod that has an address: asked for one address at a time, when somebody looks at who is connected.
 
+use std::time::Duration;
+
 use app::model::client::ClientPod;
 use futures::{StreamExt, stream};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::ListParams};
+use moka::future::Cache;
 
 use super::{Cluster, owners::controller, write::within};
 
 /// Addresses that are asked for at a time.
 const AT_ONCE: usize = 8;
+/// Addresses that one request may ask Kubernetes for. The next requests fill in the others.
+const MAX_LOOKUPS: usize = 200;
+const MAX_CACHED: u64 = 10_000;
+/// An address can pass to another pod, so answers expire.
+const CACHED_FOR: Duration = Duration::from_secs(60);
+
+/// Recent answers by address.
+pub(super) struct PodsByAddress(Cache<String, Option<ClientPod>>);
+
+impl Default for PodsByAddress {
+    fn default() -> Self {
+        Self(Cache::builder().max_capacity(MAX_CACHED).time_to_live(CACHED_FOR).build())
+    }
+}
 
 impl Cluster {
     /// The pods that have these addresses, in their order. A pod on the network of its node has no address of its own, and there may be several.
     pub async fn pods_at(&self, addresses: Vec<String>) -> Vec<Option<ClientPod>> {
-        let asked: Vec<_> = addresses.into_iter().map(|address| self.pod_at(address)).collect();
+        let cache = &self.pods_by_address.0;
+        let mut lookups = 0;
+        let find = |address: String| {
+            let is_cached = cache.contains_key(&address);
+            lookups += usize::from(!is_cached);
+            let is_allowed = is_cached || lookups <= MAX_LOOKUPS;
+            async move { if is_allowed { cache.get_with(address.clone(), self.pod_at(address)).await } else { None } }
+        };
+        let asked: Vec<_> = addresses.into_iter().map(find).collect();
         stream::iter(asked).buffered(AT_ONCE).collect().await
     }
 

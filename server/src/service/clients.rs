@@ -1,5 +1,6 @@
-//! Who is connected to an ensemble. Its members are asked when somebody looks, each once.
+//! Who is connected to an ensemble. Its members are asked when somebody looks.
 
+mod shared;
 mod watches;
 
 use std::{collections::HashMap, time::Duration};
@@ -11,8 +12,9 @@ use app::model::{
     znode::{Stat, ZnodePath},
 };
 use futures::future::join_all;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
+use self::shared::Shared;
 use super::Services;
 use crate::{
     cluster::Place,
@@ -29,21 +31,52 @@ use crate::{
 const LIMIT: Duration = Duration::from_secs(2);
 /// Znodes named of one session.
 const NAMED: usize = 1_000;
+/// How old a list of clients may be.
+const MAX_AGE: Duration = Duration::from_secs(2);
+
+/// Recent answers of members.
+#[derive(Default)]
+pub struct RecentClients {
+    sessions: Shared<Snapshot>,
+    /// The watched paths, by the member's pod.
+    watches: Shared<Vec<(String, PathsBySession)>>,
+}
+
+struct Snapshot {
+    sessions: Vec<(i64, ClientSession)>,
+    ephemerals: PathsBySession,
+    silent: Vec<String>,
+    most_per_address: Option<u32>,
+    at: Timestamp,
+}
 
 impl Services {
     /// Everybody who is connected, with their pods and the znodes that would go with them.
     pub async fn list_clients(&self, cx: &OpContext, name: &EnsembleName) -> Result<Clients> {
-        let mut clients = self.connected(cx, name).await?;
+        let mut clients = self.connected(cx, name, MAX_AGE).await?;
         self.name_pods(name, &mut clients.sessions).await;
         self.count_watches(cx, name, &mut clients.sessions).await?;
         Ok(clients)
     }
 
     /// Everybody who is connected. Their pods are not looked up: that is a question to Kubernetes for each address.
-    async fn connected(&self, cx: &OpContext, name: &EnsembleName) -> Result<Clients> {
+    async fn connected(&self, cx: &OpContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let status = self.status_of(name)?;
-        let places: Vec<(Place, Option<u16>)> = self.places_of(name, &status.members);
+        let places = self.places_of(name, &self.status_of(name)?.members);
+        let snapshot = self.recent_clients.sessions.get(name, max_age, self.ask_for_clients(name, &places)).await;
+        let reach = cx.rights().paths(Verb::ZnodeRead, name);
+        let mut sessions = Vec::with_capacity(snapshot.sessions.len());
+        for (id, session) in &snapshot.sessions {
+            let paths = snapshot.ephemerals.get(id).into_iter().flatten().filter_map(|path| ZnodePath::parse(path).ok());
+            let mut znodes: Vec<ZnodePath> = paths.filter(|path| reach.iter().any(|own| own.holds(path))).take(NAMED).collect();
+            znodes.sort();
+            sessions.push(ClientSession { znodes, ..session.clone() });
+        }
+        sessions.sort_by(|one, other| other.requests.cmp(&one.requests).then_with(|| one.session.cmp(&other.session)));
+        Ok(Clients { sessions, silent: snapshot.silent.clone(), most_per_address: snapshot.most_per_address, at: snapshot.at })
+    }
+
+    async fn ask_for_clients(&self, name: &EnsembleName, places: &[(Place, Option<u16>)]) -> Snapshot {
         let told = join_all(places.iter().map(|(place, admin)| self.connected_to(name, place, *admin))).await;
         let mut silent = Vec::new();
         let (mut sessions, mut ephemerals, mut most_per_address) = (Vec::new(), PathsBySession::new(), None);
@@ -57,21 +90,19 @@ impl Services {
             most_per_address = most.or(most_per_address);
             sessions.extend(connections.into_iter().map(|connection| session(place, connection)));
         }
-        let reach = cx.rights().paths(Verb::ZnodeRead, name);
-        for (id, session) in &mut sessions {
-            let paths = ephemerals.remove(id).unwrap_or_default().into_iter().filter_map(|path| ZnodePath::parse(&path).ok());
-            session.znodes = paths.filter(|path| reach.iter().any(|own| own.holds(path))).take(NAMED).collect();
-            session.znodes.sort();
-        }
-        let mut sessions: Vec<ClientSession> = sessions.into_iter().map(|(_, session)| session).collect();
-        sessions.sort_by(|one, other| other.requests.cmp(&one.requests).then_with(|| one.session.cmp(&other.session)));
-        Ok(Clients { sessions, silent, most_per_address, at: self.clock.now() })
+        Snapshot { sessions, ephemerals, silent, most_per_address, at: self.clock.now() }
     }
 
     /// Who holds an ephemeral znode, and how many more would go with them.
     pub(super) async fn held(&self, cx: &OpContext, name: &EnsembleName, stat: &Stat) -> Held {
         let Some(owner) = &stat.ephemeral_owner else { return Held::Unknown };
-        let Ok(clients) = self.connected(cx, name).await else { return Held::Unknown };
+        let asked_at = Instant::now();
+        let Ok(mut clients) = self.connected(cx, name, MAX_AGE).await else { return Held::Unknown };
+        // The owner may have connected since.
+        if clients.sessions.iter().all(|session| session.session != *owner) {
+            let Ok(newer) = self.connected(cx, name, asked_at.elapsed()).await else { return Held::Unknown };
+            clients = newer;
+        }
         match clients.sessions.iter().find(|session| session.session == *owner).cloned() {
             Some(mut client) => {
                 let own = clients.sessions.iter().filter(|session| session.host() == client.host());
@@ -86,7 +117,7 @@ impl Services {
 
     /// Names the clients that hold places in a queue, where members tell of them.
     pub(super) async fn name_clients(&self, cx: &OpContext, name: &EnsembleName, places: &mut [QueuePlace]) {
-        let Ok(clients) = self.connected(cx, name).await else { return };
+        let Ok(clients) = self.connected(cx, name, MAX_AGE).await else { return };
         let is_in_line = |client: &ClientSession| places.iter().any(|place| place.session == client.session);
         let mut own: Vec<ClientSession> = clients.sessions.into_iter().filter(is_in_line).collect();
         self.name_pods(name, &mut own).await;

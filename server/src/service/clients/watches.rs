@@ -6,7 +6,7 @@ use app::model::{EnsembleName, Verb, client::ClientSession, znode::ZnodePath};
 use futures::future::join_all;
 use tokio::time::timeout;
 
-use super::{LIMIT, hex};
+use super::{LIMIT, MAX_AGE, hex};
 use crate::{
     cluster::Place,
     context::OpContext,
@@ -20,14 +20,17 @@ const MOST: u64 = 20_000;
 impl Services {
     pub(super) async fn count_watches(&self, cx: &OpContext, name: &EnsembleName, sessions: &mut [ClientSession]) -> Result<()> {
         let places = self.places_of(name, &self.status_of(name)?.members);
-        let told = join_all(places.iter().map(|(place, admin)| self.watches_at(name, place, *admin))).await;
+        let fetch = async {
+            let answers = join_all(places.iter().map(|(place, admin)| self.watches_at(name, place, *admin))).await;
+            places.iter().zip(answers).filter_map(|((place, _), watched)| Some((place.pod.clone(), watched?))).collect()
+        };
+        let told = self.recent_clients.watches.get(name, MAX_AGE, fetch).await;
         let reach = cx.rights().paths(Verb::ZnodeRead, name);
         let is_seen = |path: &&String| ZnodePath::parse(path).is_ok_and(|path| reach.iter().any(|own| own.holds(&path)));
-        for ((place, _), watched) in places.iter().zip(told) {
-            let Some(watched) = watched else { continue };
+        for (pod, watched) in told.iter() {
             let counts: HashMap<String, u64> =
                 watched.iter().map(|(id, paths)| (hex(*id), paths.iter().filter(is_seen).count() as u64)).collect();
-            for session in sessions.iter_mut().filter(|session| session.member == place.pod) {
+            for session in sessions.iter_mut().filter(|session| session.member == *pod) {
                 session.watches = Some(counts.get(&session.session).copied().unwrap_or_default());
             }
         }
