@@ -102,6 +102,11 @@ impl Access {
         }
     }
 
+    /// Returns the rights of another account.
+    pub fn rights_of(&self, account: Uuid) -> Rights {
+        Rights::new(self.book.borrow().accounts.get(&account).map(|account| account.bindings.clone()).unwrap_or_default())
+    }
+
     /// The token's id.
     pub fn token_id(&self) -> Option<Uuid> {
         match &self.via {

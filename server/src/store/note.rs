@@ -82,19 +82,20 @@ impl Store {
         Ok(rows.collect())
     }
 
-    /// Saves a view; one of the same name and owner is replaced.
-    pub async fn save_view(&self, view: &View) -> Result<()> {
+    /// Saves a view; one of the same name and owner is replaced. Returns false if the owner has `limit` others.
+    pub async fn save_view(&self, view: &View, limit: u16) -> Result<bool> {
         let row = sqlx::query!(
-            "insert into saved_view (id, account, name, query, is_shared) values ($1, $2, $3, $4, $5)
+            "insert into saved_view (id, account, name, query, is_shared)
+             select $1, $2, $3, $4, $5 where (select count(*) from saved_view where account = $2 and name <> $3) < $6
              on conflict (account, name) do update set query = excluded.query, is_shared = excluded.is_shared",
             view.id,
             view.account,
             storable(&view.name, 100),
             storable(&view.query, 2_000),
             view.is_shared,
+            i64::from(limit),
         );
-        ask("save a view", row.execute(&self.pool)).await?;
-        Ok(())
+        Ok(ask("save a view", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Removes a view; `owner` removes only their own.

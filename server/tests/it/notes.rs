@@ -105,3 +105,16 @@ async fn a_refusal_is_explained_by_roles_and_names_who_can_change_them() {
     let refused = mei.read("/audit").await;
     assert!(refused.contains("/access/why?verb=audit_read"), "{refused}");
 }
+
+#[tokio::test]
+async fn saved_views_are_limited_and_shared_only_among_colleagues() {
+    let (panel, _database) = signed_in().await;
+    let mei = somebody(&panel, "mei", "viewer", "test/orders").await;
+    let jonas = somebody(&panel, "jonas", "viewer", "test/search").await;
+    for number in 0..=30 {
+        let saved = mei.post("/views", &[("view", &format!("orders-{number}")), ("query", "?cluster=test"), ("shared", "yes")]).await;
+        assert_eq!(TestPanel::leads_to(&saved).contains("problem=invalid"), number == 30);
+    }
+    assert!(panel.get("/views").await.text().await.unwrap().contains("orders-7"));
+    assert!(!jonas.read("/views").await.contains("orders-7"));
+}

@@ -313,6 +313,7 @@ pub fn path_fault(fault: PathFault) -> String {
 fn fault(field: Field, fault: &FieldFault) -> String {
     match fault {
         FieldFault::Setting(wrong) => setting_fault(field, wrong),
+        FieldFault::TooMany { limit } => format!("You have {limit} already, which is the limit. Remove one first."),
         FieldFault::Znode(wrong) => znode_change::fault(wrong),
         FieldFault::Pod(wrong) => (POD_TEMPLATE.fault)(wrong),
         FieldFault::Missing if field == Field::Reason => "Enter a reason; the audit log keeps it.".into(),

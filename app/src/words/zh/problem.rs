@@ -292,6 +292,7 @@ pub fn path_fault(fault: PathFault) -> String {
 fn fault(field: Field, fault: &FieldFault) -> String {
     match fault {
         FieldFault::Setting(wrong) => setting_fault(field, wrong),
+        FieldFault::TooMany { limit } => format!("已达到 {limit} 个的上限。请先删除一个。"),
         FieldFault::Znode(wrong) => znode_change::fault(wrong),
         FieldFault::Pod(wrong) => (POD_TEMPLATE.fault)(wrong),
         FieldFault::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),

@@ -200,6 +200,8 @@ pub enum FieldFault {
     Pem(PemFault),
     /// Longer than is kept.
     TooLong { limit: u16 },
+    /// There are this many already, which is the limit.
+    TooMany { limit: u16 },
     /// Taken by an object in that namespace.
     Taken { by: String },
     /// Taken by what an earlier ensemble of the name left, as kubectl takes it.
