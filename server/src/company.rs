@@ -6,7 +6,10 @@ mod fault;
 mod token;
 mod wire;
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::{
+    sync::{Arc, Mutex, PoisonError},
+    time::Duration,
+};
 
 use openidconnect::{
     AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, IssuerUrl, Nonce,
@@ -26,6 +29,10 @@ use crate::{
 
 /// A sign-in that was begun has to come back within this time.
 const BEGUN_MS: i64 = 600_000;
+/// A longer ID token stays out of the cookie: proxies take 4 kB of headers, and sealing adds a third.
+const MAX_HINT_BYTES: usize = 1_800;
+/// How long a sign-out waits for the provider.
+const REVOKE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Names, groups, and a session that can be renewed.
 const USEFUL: [&str; 4] = ["profile", "email", "groups", "offline_access"];
@@ -144,8 +151,34 @@ impl Company {
         let refresh = RefreshToken::new(kept.refresh.ok_or(Fault::Forgotten)?);
         let client = self.client(&*self.known().await?)?;
         let asked = client.exchange_refresh_token(&refresh).map_err(Fault::unreadable)?;
-        let answer = self.told(asked.request_async(&self.wire).await)?;
+        let wire = self.wire.fork();
+        let answer = self.told(asked.request_async(&wire).await.map_err(|error| Fault::of_renewal(error, wire.last_status())))?;
         self.read_again(&answer, kept.id_token, refresh).await
+    }
+
+    /// Revokes the refresh token where the provider offers that, and returns what `leave` needs, short enough for a cookie.
+    pub async fn sign_out(&self, kept: &str) -> Option<String> {
+        let Kept { refresh, id_token } = self.seal.open(kept)?;
+        if let Some(refresh) = refresh
+            && !matches!(tokio::time::timeout(REVOKE_TIMEOUT, self.revoke(&refresh)).await, Ok(Ok(())))
+        {
+            tracing::warn!("could not revoke a refresh token at the company's sign-in");
+        }
+        Some(self.seal.close(&Kept { refresh: None, id_token: if id_token.len() > MAX_HINT_BYTES { String::new() } else { id_token } }))
+    }
+
+    /// RFC 7009. The library's metadata lacks the endpoint.
+    async fn revoke(&self, refresh: &str) -> reqwest::Result<()> {
+        let discovery = format!("{}/.well-known/openid-configuration", self.config.issuer.trim_end_matches('/'));
+        let metadata: serde_json::Value = self.wire.client.get(discovery).send().await?.json().await?;
+        let Some(endpoint) = metadata["revocation_endpoint"].as_str() else { return Ok(()) };
+        let form = [
+            ("token", refresh),
+            ("token_type_hint", "refresh_token"),
+            ("client_id", &self.config.client_id),
+            ("client_secret", self.secret.expose_secret()),
+        ];
+        self.wire.client.post(endpoint).form(&form).send().await?.error_for_status().map(drop)
     }
 
     /// Where somebody ends their session at the provider, if it has such a place.

@@ -16,6 +16,17 @@ pub enum Fault {
     /// It refuses this person or this session, in its own words.
     #[error("refused: {0}")]
     Refused(String),
+    /// It answers a renewal with an OAuth error and a status of 500 or above.
+    #[error("fails: {0}")]
+    Failing(String),
+    /// A renewal gave new tokens, but no user info.
+    #[error("{cause}")]
+    NoUserInfo {
+        /// The new tokens, encrypted.
+        kept: String,
+        /// Why.
+        cause: String,
+    },
     /// This browser did not begin a sign-in, or too long ago.
     #[error("this browser began no sign-in, or too long ago")]
     Forgotten,
@@ -52,6 +63,19 @@ impl From<DiscoveryError<reqwest::Error>> for Fault {
 
 type TokenError = RequestTokenError<reqwest::Error, StandardErrorResponse<CoreErrorResponseType>>;
 
+impl Fault {
+    /// Judges a failed renewal. dex calls a revoked refresh token `invalid_request`, where the standard has `invalid_grant`.
+    pub(super) fn of_renewal(error: TokenError, status: u16) -> Self {
+        match &error {
+            RequestTokenError::ServerResponse(said) if status >= 500 => Self::Failing(said.to_string()),
+            RequestTokenError::ServerResponse(said) if status == 400 && *said.error() == CoreErrorResponseType::InvalidRequest => {
+                Self::Refused(said.to_string())
+            }
+            _ => error.into(),
+        }
+    }
+}
+
 impl From<TokenError> for Fault {
     fn from(error: TokenError) -> Self {
         match error {
@@ -67,5 +91,22 @@ impl From<TokenError> for Fault {
 impl From<ClaimsVerificationError> for Fault {
     fn from(error: ClaimsVerificationError) -> Self {
         Self::unreadable(error)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_errors_about_the_grant_refuse_a_renewal() {
+        let judge = |code: &str, status| {
+            let said = serde_json::from_value(serde_json::json!({ "error": code })).unwrap();
+            Fault::of_renewal(RequestTokenError::ServerResponse(said), status)
+        };
+        assert!(matches!(judge("invalid_grant", 400), Fault::Refused(_)));
+        assert!(matches!(judge("invalid_request", 400), Fault::Refused(_)));
+        assert!(matches!(judge("invalid_request", 500), Fault::Failing(_)));
+        assert!(matches!(judge("invalid_client", 400), Fault::Unreadable(_)));
     }
 }

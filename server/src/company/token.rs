@@ -11,6 +11,7 @@ use openidconnect::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use tracing::warn;
 
 use super::{Arrived, Client, Company, Fault, Kept, claims};
 
@@ -42,13 +43,29 @@ impl Company {
         };
         let subject = self.told(subject)?;
         let mut claims = written(token);
-        if claims::claim(&claims, &self.config.groups_claim).is_none() {
+        let lacks_groups = claims::claim(&claims, &self.config.groups_claim).is_none();
+        if lacks_groups && claims.get("_claim_names").is_some_and(|names| names.get(&self.config.groups_claim).is_some()) {
+            let cause = format!(
+                "{} has too many groups for a token, and so has none here. Use application roles: groups_claim = \"roles\"",
+                claims::name(&claims, &self.config)
+            );
+            warn!("{cause}");
+            drop(self.told::<()>(Err(Fault::Unreadable(cause))));
+        } else if lacks_groups || claims::claim(&claims, &self.config.name_claim).is_none() {
             // Many providers keep a token small and tell the rest when they are asked.
-            for (name, claim) in self.asked(&client, answer, &subject).await? {
-                claims.entry(name).or_insert(claim);
+            match self.asked(&client, answer, &subject).await {
+                Ok(more) => claims = more.into_iter().chain(claims).collect(),
+                // A renewal must not take the groups away for this.
+                Err(fault) if lacks_groups && nonce.is_none() => return Err(self.without_user_info(&fault, answer, token.to_string())),
+                Err(fault) => warn!("could not ask the company's sign-in for user info: {fault}"),
             }
         }
         Ok(self.arrived(&subject, claims, answer, token.to_string()))
+    }
+
+    fn without_user_info(&self, fault: &Fault, answer: &CoreTokenResponse, id_token: String) -> Fault {
+        let refresh = answer.refresh_token().map(|token| token.secret().clone());
+        Fault::NoUserInfo { kept: self.seal.close(&Kept { refresh, id_token }), cause: fault.to_string() }
     }
 
     /// Somebody by what is claimed of them, with what their session needs later.
@@ -78,14 +95,18 @@ impl Company {
         let mut claims = written(&known);
         let subject = SubjectIdentifier::new(claims.get("sub").and_then(Value::as_str).unwrap_or_default().to_owned());
         let client = self.client(&*self.known().await?)?;
-        claims.extend(self.asked(&client, &answer, &subject).await?);
+        claims.extend(
+            self.asked(&client, &answer, &subject).await.map_err(|fault| self.without_user_info(&fault, &answer, id_token.clone()))?,
+        );
         Ok(self.arrived(&subject, claims, &answer, id_token))
     }
 
     /// Whose token it is, if it is good.
     fn verified(&self, client: &Client, token: &CoreIdToken, nonce: Option<&str>) -> Result<SubjectIdentifier, ClaimsVerificationError> {
         let now = DateTime::<Utc>::from_timestamp_millis(self.clock.now().ms() - LEEWAY_MS).unwrap_or_default();
-        let verifier = client.id_token_verifier().set_time_fn(move || now);
+        // Zitadel adds its project to the audience.
+        let is_issued_to_us = written(token).get("azp").is_some_and(|party| *party == *self.config.client_id);
+        let verifier = client.id_token_verifier().set_time_fn(move || now).set_other_audience_verifier_fn(move |_| is_issued_to_us);
         let is_asked = |brought: Option<&Nonce>| match nonce {
             Some(nonce) if brought.is_none_or(|brought| brought.secret() != nonce) => Err("it answers another request".to_owned()),
             _ => Ok(()),
@@ -97,7 +118,7 @@ impl Company {
     async fn asked(&self, client: &Client, answer: &CoreTokenResponse, subject: &SubjectIdentifier) -> Result<Map<String, Value>, Fault> {
         let Ok(asked) = client.user_info(answer.access_token().clone(), Some(subject.clone())) else { return Ok(Map::new()) };
         let told: Result<UserInfoClaims<Others, CoreGenderClaim>, _> = asked.request_async(&self.wire).await;
-        Ok(told.map_err(Fault::unreadable)?.additional_claims().claims.clone().into_iter().collect())
+        serde_json::to_value(told.map_err(Fault::unreadable)?).and_then(serde_json::from_value).map_err(Fault::unreadable)
     }
 }
 
@@ -113,7 +134,11 @@ pub(super) fn end_of_session(provider: &ProviderMetadataWithLogout, client: &str
     let end = provider.additional_metadata().end_session_endpoint.clone()?;
     let back = PostLogoutRedirectUrl::new(back.to_owned()).ok()?;
     let asked = LogoutRequest::from(end).set_client_id(ClientId::new(client.to_owned())).set_post_logout_redirect_uri(back);
-    Some(asked.set_id_token_hint(&CoreIdToken::from_str(id_token).ok()?).http_get_url().into())
+    let asked = match CoreIdToken::from_str(id_token) {
+        Ok(hint) => asked.set_id_token_hint(&hint),
+        Err(_) => asked,
+    };
+    Some(asked.http_get_url().into())
 }
 
 #[cfg(test)]
@@ -164,6 +189,34 @@ mod tests {
         let claims = CoreIdTokenClaims::new(issuer, vec![Audience::new(audience.into())], end, end, person, EmptyAdditionalClaims {});
         let claims = claims.set_nonce(Some(Nonce::new("asked".into())));
         CoreIdToken::new(claims, &key(signed_by), CoreJwsSigningAlgorithm::EdDsa, None, None).unwrap()
+    }
+
+    #[test]
+    fn tokens_of_auth0_zitadel_and_cognito_are_accepted() {
+        let (company, client) = company();
+        let is_accepted = |mut claims: Value| {
+            let now_s = Clock.now().ms() / 1_000;
+            for (name, claim) in [("iss", ISSUER.into()), ("sub", "mei".into()), ("iat", now_s.into()), ("exp", Value::from(now_s + 60))] {
+                claims[name] = claim;
+            }
+            let signed =
+                [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()].map(|part| URL_SAFE_NO_PAD.encode(part)).join(".");
+            let signature = key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
+            let token = CoreIdToken::from_str(&format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))).unwrap();
+            company.verified(&client, &token, None).is_ok()
+        };
+        assert!(is_accepted(serde_json::json!({ "aud": "menagerie", "updated_at": "2026-01-02T03:04:05.678Z", "email_verified": "true" })));
+        assert!(is_accepted(serde_json::json!({ "aud": ["menagerie", "project"], "azp": "menagerie" })));
+        assert!(!is_accepted(serde_json::json!({ "aud": ["menagerie", "other"], "azp": "other" })));
+    }
+
+    #[tokio::test]
+    async fn sign_out_cookie_is_small_for_any_token() {
+        let (company, _) = company();
+        for bytes in [100, 1_800, 20_000] {
+            let kept = company.seal.close(&Kept { refresh: None, id_token: "a".repeat(bytes) });
+            assert!(company.sign_out(&kept).await.unwrap().len() < 2_600);
+        }
     }
 
     #[test]

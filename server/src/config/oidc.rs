@@ -37,6 +37,9 @@ pub struct OidcConfig {
     /// Seconds after which the provider is asked again who somebody is: so soon other groups count, and a person who left is out.
     #[serde(default = "renew_s")]
     pub renew_s: u32,
+    /// Hours after the last sign-in or renewal for which roles from groups count, also for tokens.
+    #[serde(default = "groups_valid_hours")]
+    pub groups_valid_hours: u16,
 }
 
 fn name() -> String {
@@ -55,6 +58,10 @@ const fn renew_s() -> u32 {
     600
 }
 
+const fn groups_valid_hours() -> u16 {
+    24
+}
+
 impl OidcConfig {
     pub(super) fn check(&self, config: &Config) -> Result<(), ConfigError> {
         let host_of =
@@ -67,6 +74,9 @@ impl OidcConfig {
         }
         if self.renew_s == 0 {
             return Err(wrong("oidc.renew_s", "must be above zero"));
+        }
+        if self.groups_valid_hours == 0 {
+            return Err(wrong("oidc.groups_valid_hours", "must be above zero"));
         }
         let Some(url) = &config.public_url else {
             return Err(wrong("public_url", "is needed by `oidc`: the provider sends people back to it"));

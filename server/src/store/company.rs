@@ -46,6 +46,8 @@ pub struct CompanySession {
     pub sealed: String,
     /// Whose it is, as the provider says.
     pub subject: String,
+    /// When the provider last vouched for them.
+    pub seen_at: Timestamp,
 }
 
 impl Store {
@@ -89,19 +91,50 @@ impl Store {
     /// Sessions of that provider that have to be renewed now. Nobody else gets them before `again`.
     pub async fn take_company_sessions(&self, issuer: &str, now: Timestamp, again: Timestamp) -> Result<Vec<CompanySession>> {
         let taken = sqlx::query!(
-            "update company_session set renew_at = $3 where id_hash in (
+            "update company_session s set renew_at = $3 from identity i where (i.issuer, i.subject) = (s.issuer, s.subject) and s.id_hash in (
                  select id_hash from company_session where issuer = $1 and renew_at <= $2 order by renew_at limit $4 for update skip locked
-             ) returning id_hash, sealed, subject",
+             ) returning s.id_hash, s.sealed, s.subject, i.seen_at",
             issuer,
             now.to_datetime(),
             again.to_datetime(),
             PIECE,
         );
         let taken = ask("take sessions that have to be renewed", taken.fetch_all(&self.pool)).await?;
-        let read = taken
-            .into_iter()
-            .filter_map(|row| Some(CompanySession { key: row.id_hash.try_into().ok()?, sealed: row.sealed, subject: row.subject }));
+        let read = taken.into_iter().filter_map(|row| {
+            Some(CompanySession {
+                key: row.id_hash.try_into().ok()?,
+                sealed: row.sealed,
+                subject: row.subject,
+                seen_at: row.seen_at.into(),
+            })
+        });
         Ok(read.collect())
+    }
+
+    /// Ends a person's roles from groups, unless another of their sessions will still be renewed.
+    pub async fn lapse_refused_identity(&self, issuer: &str, subject: &str) -> Result<()> {
+        let lapsed = sqlx::query!(
+            "update identity set lapsed_at = seen_at where issuer = $1 and subject = $2
+                 and not exists (select from company_session where issuer = $1 and subject = $2 and renew_at is not null)",
+            issuer,
+            subject,
+        );
+        ask("end roles from groups", lapsed.execute(&self.pool)).await.map(drop)
+    }
+
+    /// Ends the roles from groups of everybody for whom the provider hasn't vouched since then.
+    pub async fn lapse_unseen_identities(&self, since: Timestamp) -> Result<()> {
+        let lapsed = sqlx::query!(
+            "update identity set lapsed_at = seen_at where seen_at < $1 and lapsed_at is distinct from seen_at",
+            since.to_datetime(),
+        );
+        ask("end old roles from groups", lapsed.execute(&self.pool)).await.map(drop)
+    }
+
+    /// Keeps a rotated refresh token of a renewal that failed afterwards.
+    pub async fn replace_company_tokens(&self, key: &[u8; 32], sealed: &str) -> Result<()> {
+        let kept = sqlx::query!("update company_session set sealed = $2 where id_hash = $1", &key[..], sealed);
+        ask("keep a rotated refresh token", kept.execute(&self.pool)).await.map(drop)
     }
 
     /// Keeps what a renewal told.

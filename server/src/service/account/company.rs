@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::error::AppError;
+use app::{error::AppError, model::timestamp::HOUR};
 use serde_json::{Value, json};
 use tower_sessions::session::Id;
 use tracing::{info, warn};
@@ -16,6 +16,8 @@ use crate::{
 
 /// A replica that takes a session to renew it has so long; then another one tries.
 const TAKEN_MS: i64 = 60_000;
+/// Renewals that a provider may answer with errors before the session ends. dex answers so for a person who was removed.
+const MAX_FAILED_RENEWALS: i64 = 3;
 
 /// Somebody who is let in, and what their session will need.
 #[derive(Debug)]
@@ -67,10 +69,10 @@ impl Accounts {
         Ok(self.store.keep_company_session(&key_of(id), &entered.who, &entered.kept, renew_at).await?)
     }
 
-    /// What ends a web session at the provider, where it came from one. Without Postgres there is nothing to say.
+    /// Revokes a web session's refresh token, and returns the cookie that ends the session at the provider. Without Postgres there is none.
     pub async fn company_session(&self, id: &Id) -> Option<String> {
-        self.company()?;
-        self.store.company_session(&key_of(id)).await.ok().flatten()
+        let company = self.company()?;
+        company.sign_out(&self.store.company_session(&key_of(id)).await.ok()??).await
     }
 
     /// Asks the provider again about everybody whose time has come. Who is not known there any more is out here, too; a provider that does not answer
@@ -78,10 +80,20 @@ impl Accounts {
     pub async fn renew_company(&self) -> Result<()> {
         let Some(company) = self.company() else { return Ok(()) };
         let now = self.clock.now();
+        let config = company.config();
+        let renew_ms = i64::from(config.renew_s) * 1_000;
+        self.store.lapse_unseen_identities(now.plus_ms(-(i64::from(config.groups_valid_hours) * HOUR).max(2 * renew_ms))).await?;
         for session in self.store.take_company_sessions(&company.config().issuer, now, now.plus_ms(TAKEN_MS)).await? {
             match company.renew(&session.sealed).await {
                 Ok(arrived) => self.renewed(&session, arrived).await?,
-                Err(Fault::Refused(said)) => self.ended(&session, &said).await?,
+                Err(Fault::Refused(said)) => self.refused(&config.issuer, &session, &said).await?,
+                Err(Fault::Failing(said)) if session.seen_at.plus_ms(MAX_FAILED_RENEWALS * renew_ms) < now => {
+                    self.ended(&session, &said).await?;
+                }
+                Err(Fault::NoUserInfo { kept, cause }) => {
+                    warn!("could not ask the company's sign-in for user info: {cause}");
+                    self.store.replace_company_tokens(&session.key, &kept).await?;
+                }
                 Err(Fault::Forgotten) => self.ended(&session, "it was kept with another secret of the client").await?,
                 Err(fault) => warn!("could not ask the company's sign-in about a session: {fault}"),
             }
@@ -95,6 +107,11 @@ impl Accounts {
             return self.ended(session, "the provider answers for somebody else").await;
         }
         Ok(self.store.renewed_company_session(&session.key, &who, &kept, self.clock.now(), self.next_renewal()).await?)
+    }
+
+    async fn refused(&self, issuer: &str, session: &CompanySession, why: &str) -> Result<()> {
+        self.ended(session, why).await?;
+        Ok(self.store.lapse_refused_identity(issuer, &session.subject).await?)
     }
 
     async fn ended(&self, session: &CompanySession, why: &str) -> Result<()> {
@@ -117,7 +134,7 @@ fn failed(fault: Fault) -> Error {
     let kind = match &fault {
         Fault::Refused(said) => AppError::CompanyRefused { said: said.clone() },
         Fault::Forgotten => AppError::SignInForgotten,
-        Fault::Silent(_) | Fault::Unreadable(_) => AppError::CompanyFails,
+        Fault::Silent(_) | Fault::Unreadable(_) | Fault::Failing(_) | Fault::NoUserInfo { .. } => AppError::CompanyFails,
     };
     Error::new(kind, "could not sign somebody in by the company's sign-in").because(fault)
 }
