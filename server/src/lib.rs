@@ -11,6 +11,7 @@ pub mod config;
 pub mod context;
 pub mod error;
 pub mod http;
+pub mod import_file;
 pub mod live;
 pub mod local;
 pub mod maintain;

@@ -39,7 +39,7 @@ fn Body(page: ImportPage) -> impl IntoView {
             <form class="body stack" method="post" enctype="multipart/form-data" action=action>
                 <div class="field">
                     <label for="file">{w.file}</label>
-                    <input class="in" type="file" id="file" name="file" required="" accept=".jsonl,.json,.txt" aria-describedby="file-note"/>
+                    <input class="in" type="file" id="file" name="file" required="" aria-describedby="file-note"/>
                     <p class="hint" id="file-note">{(w.file_hint)(page.most)}</p>
                 </div>
                 <Field name="to" label=w.to value=to hint=w.to_hint/>
@@ -85,6 +85,7 @@ fn Found(found: ImportFound, action: String) -> impl IntoView {
             <div class="body stack">
                 <p>{(w.counts)([found.created, found.replaced, found.same])}</p>
                 {conflicts}
+                {(!found.skipped.is_empty()).then(|| view! { <p>{(w.skipped)(&found.skipped.join(", "))}</p> })}
                 {counters_behind(&found.counters_behind, found.counters_behind.len() as u64)}
                 {ask}
             </div>

@@ -17,6 +17,7 @@ pub struct ZnodeImportWords {
     pub import_chosen: &'static str,
     pub chosen_hint: &'static str,
     pub first_only: &'static str,
+    pub skipped: fn(&str) -> String,
     /// Znodes that are created, replaced, and the same.
     pub counts: fn([u64; 3]) -> String,
     pub conflicts: fn(u64) -> String,

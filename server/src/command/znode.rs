@@ -5,8 +5,8 @@ mod clear;
 mod export;
 mod folder;
 mod import;
-mod lines;
 mod restore;
+mod source;
 
 use std::path::PathBuf;
 

@@ -54,7 +54,7 @@ use utoipa::openapi::OpenApi;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
 pub use wire::Problem;
-pub use znode_records::records;
+pub use znode_records::record;
 
 use super::{AppState, ZNODE_LIMIT, problem};
 

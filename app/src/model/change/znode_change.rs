@@ -15,7 +15,7 @@ pub use deed::ZnodeDeed;
 pub use form::{Written, ZnodeForm};
 pub use made::{Below, Cleared, Seen, ZnodeChanged};
 pub use mode::ZnodeMode;
-pub use obstacle::{Keeper, NoUndo, ZnodeFault, ZnodeObstacle};
+pub use obstacle::{FileFault, Keeper, NoUndo, ZnodeFault, ZnodeObstacle};
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
 
 use super::access::Verb;

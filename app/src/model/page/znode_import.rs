@@ -35,6 +35,8 @@ pub struct ImportFound {
     pub conflicts: u64,
     /// Parents whose sequence counters are too large to be carried over.
     pub counters_behind: Vec<ZnodePath>,
+    /// The first paths of the file that were left out.
+    pub skipped: Vec<String>,
     /// The first differences between the file and what there is.
     pub rows: Vec<Difference>,
     /// Whether they are all.

@@ -245,6 +245,8 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         ZnodeFault::NotADigest => "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. To compute it: printf %s USER:PASSWORD | openssl sha1 -binary | base64".into(),
         ZnodeFault::Line { line, fault: None } => format!("Line {line} is not an exported znode."),
         ZnodeFault::Line { line, fault: Some(why) } => format!("Line {line}: {}", fault(why)),
+        ZnodeFault::Entry { number, fault: why } => format!("Entry {number}: {}", fault(why)),
+        ZnodeFault::File(why) => super::znode_import::file_fault(why),
         ZnodeFault::AboveMaxBuffer { path, bytes: all } => format!("{path} has {}, more than the ensemble's jute.maxbuffer allows. Raise that on all members and clients.", bytes(*all)),
         ZnodeFault::TooLong { bytes: all, most } => format!("{} is too large. The limit is {}.", bytes(*all), bytes(*most)),
     }

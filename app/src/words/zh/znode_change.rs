@@ -225,6 +225,8 @@ pub fn fault(wrong: &ZnodeFault) -> String {
         }
         ZnodeFault::Line { line, fault: None } => format!("第 {line} 行不是导出的 znode。"),
         ZnodeFault::Line { line, fault: Some(why) } => format!("第 {line} 行：{}", fault(why)),
+        ZnodeFault::Entry { number, fault: why } => format!("第 {number} 项：{}", fault(why)),
+        ZnodeFault::File(why) => super::znode_import::file_fault(why),
         ZnodeFault::AboveMaxBuffer { path, bytes: all } => {
             format!("{path} 有 {}，超过了集群的 jute.maxbuffer。请在所有成员和客户端上调高该值。", bytes(*all))
         }

@@ -22,8 +22,8 @@ use super::{
     export::Export,
     folder,
     import::Import,
-    lines,
     restore::restore,
+    source,
 };
 
 /// Does what was asked, and prints it.
@@ -77,12 +77,10 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
         Znodes::Backups { ensemble } => show(out, &remote.get(&below(ensemble, &["backups"])?, &[]).await?["items"], table::backups),
         Znodes::Import { ensemble, from, how } => {
             let mut import = Import::new(remote, ensemble, how)?;
-            let znodes: Box<dyn Iterator<Item = _>> = match (from.is_dir(), &how.under) {
-                (true, None) => return Err(Failure::Usage("a folder has no path of its own: give one with --under".into())),
-                (true, Some(_)) => Box::new(folder::read(from.clone())),
-                (false, _) => Box::new(lines::read(from)?),
-            };
-            for znode in znodes {
+            if from.is_dir() && how.under.is_none() {
+                return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
+            }
+            for znode in source::read(from)? {
                 import.add(znode?).await?;
             }
             show(out, &import.finish().await?, table::imported)

@@ -1,14 +1,14 @@
 //! Exported znodes as a folder that people can read, compare and keep in Git: one for each znode, its data in `%data` and its ACL in `%acl`. A `%` in a name is
-//! written `%25` and a dot at its beginning `%2E`, so that no znode has the name of one of these files, or of `.git`.
+//! written `%25` and a dot at its beginning `%2E`, so that no znode has the name of one of these files, or of `.git`. In any other folder, each file is a znode.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fs,
     io::{self, ErrorKind},
     path::{Path, PathBuf},
 };
 
-use app::model::znode::ZnodePath;
+use app::model::{znode::ZnodePath, znode_change::MOST_BYTES};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
@@ -29,7 +29,11 @@ pub async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
         let path = znode["path"].as_str().unwrap_or_default();
         let names = path.strip_prefix(export.root).unwrap_or(path).split('/').filter(|name| !name.is_empty());
         let folder = names.fold(to.to_owned(), |folder, name| folder.join(escaped(name)));
-        gone.remove(&folder);
+        // A folder that exists but wasn't listed is another one's, under a name that the file system takes for the same.
+        if !gone.remove(&folder) && folder != to && folder.exists() {
+            let advice = "this file system doesn't tell its name from another in that folder. Remove the other, or export to a file";
+            return Err(failed(&folder, io::Error::other(advice)));
+        }
         gone.extend(write_one(&folder, &znode).and_then(|()| children(&folder)).map_err(|error| failed(&folder, error))?);
     }
     gone.iter().try_for_each(|folder| remove(folder).map_err(|error| failed(folder, error)))
@@ -64,30 +68,79 @@ fn remove(folder: &Path) -> io::Result<()> {
     unless(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
-/// The znodes of a folder, which stands for the root: each before those in it, by name.
-pub fn read(from: PathBuf) -> impl Iterator<Item = Result<Value, Failure>> {
+/// The znodes of a folder, which stands for the root: each before those in it, by name. `skip` hears of every entry that is left out.
+pub fn read(from: PathBuf, skip: fn(String)) -> impl Iterator<Item = Result<Value, Failure>> {
     let mut waiting = vec![(from, ZnodePath::root())];
     std::iter::from_fn(move || {
-        let (folder, path) = waiting.pop()?;
+        let (entry, path) = waiting.pop()?;
         let mut read = || {
-            for child in children(&folder)?.into_iter().rev() {
-                let name = child.file_name().unwrap_or_default().to_string_lossy().replace("%2E", ".").replace("%25", "%");
-                waiting.push((child, path.child(&name)));
+            if !entry.is_dir() {
+                return Ok(json!({ "path": path, "base64": STANDARD.encode(read_data(&entry)?) }));
             }
-            let optional = |name| unless(ErrorKind::NotFound, fs::read(folder.join(name)));
-            let acl = String::from_utf8_lossy(&optional(ACL)?).into_owned();
-            let acl: Vec<&str> = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).collect();
-            let mut znode = json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl });
-            if folder.join(NULL).exists() {
-                znode["null"] = true.into();
+            let children = list_znodes(&entry, skip)?;
+            if path == ZnodePath::root() && children.is_empty() && !is_exported(&entry) {
+                return Err(io::Error::other("the folder has no znodes"));
             }
-            if let Some(next) = String::from_utf8_lossy(&optional(SEQUENCE)?).split_whitespace().next() {
-                znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} holds no number")))?.into();
-            }
-            Ok(znode)
+            waiting.extend(children.into_iter().rev().map(|(name, child)| (child, path.child(&name))));
+            read_folder(&entry, &path)
         };
-        Some(read().map_err(|error: io::Error| Failure::Usage(format!("could not read {}: {error}", folder.display()))))
+        Some(read().map_err(|error: io::Error| Failure::Usage(format!("could not read {}: {error}", entry.display()))))
     })
+}
+
+fn is_exported(folder: &Path) -> bool {
+    folder.join(ACL).exists() || folder.join(DATA).exists()
+}
+
+/// Returns the entries that stand for znodes, by the znodes' names.
+fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, PathBuf>> {
+    let mut znodes = BTreeMap::new();
+    let is_exported = is_exported(folder);
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let location = entry.path();
+        let name = entry.file_name().into_string().map_err(|name| io::Error::other(format!("the name {name:?} isn't UTF-8")))?;
+        let name = match name.as_str() {
+            DATA | ACL | NULL | SEQUENCE => continue,
+            hidden if hidden.starts_with('.') => Err("it is hidden"),
+            _ if entry.file_type()?.is_dir() => Ok(name.replace("%2E", ".").replace("%25", "%")),
+            _ if is_exported => Err("in an exported folder, only folders are znodes"),
+            _ if location.is_file() => Ok(name),
+            _ => return Err(io::Error::other(format!("{name} is neither a folder, a file, nor a link to a file"))),
+        };
+        match name {
+            Err(why) => skip(format!("{}: {why}", location.display())),
+            Ok(name) if znodes.contains_key(&name) => return Err(io::Error::other(format!("two entries stand for the znode {name}"))),
+            Ok(name) => {
+                ZnodePath::parse(&format!("/{name}")).map_err(|_| io::Error::other(format!("{name:?} can't be the name of a znode")))?;
+                znodes.insert(name, location);
+            }
+        }
+    }
+    Ok(znodes)
+}
+
+fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<Value> {
+    let optional = |name| unless(ErrorKind::NotFound, read_data(&folder.join(name)));
+    let acl = String::from_utf8(optional(ACL)?).map_err(|_| io::Error::other(format!("{ACL} isn't UTF-8")))?;
+    let acl: Vec<&str> = acl.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|entry| !entry.is_empty()).collect();
+    let mut znode = json!({ "path": path, "base64": STANDARD.encode(optional(DATA)?), "acl": acl });
+    if folder.join(NULL).exists() {
+        znode["null"] = true.into();
+    } else if !is_exported(folder) {
+        znode["keepData"] = true.into();
+    }
+    if let Some(next) = String::from_utf8_lossy(&optional(SEQUENCE)?).split_whitespace().next() {
+        znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} holds no number")))?.into();
+    }
+    Ok(znode)
+}
+
+fn read_data(file: &Path) -> io::Result<Vec<u8>> {
+    if fs::metadata(file)?.len() > MOST_BYTES as u64 {
+        return Err(io::Error::other(format!("it has more than {MOST_BYTES} bytes, the most that can be imported as one znode")));
+    }
+    fs::read(file)
 }
 
 /// The folders in it that may stand for znodes.
@@ -122,7 +175,7 @@ mod tests {
         for name in [".git", "%2E", "%data", "a"] {
             write_one(&folder.path().join("b").join(escaped(name)), &json!({"text": "1", "acl": ["world:anyone:r"]})).unwrap();
         }
-        let read: Vec<Value> = read(folder.path().into()).map(Result::unwrap).collect();
+        let read: Vec<Value> = read(folder.path().into(), drop).map(Result::unwrap).collect();
         let paths: Vec<&str> = read.iter().map(|znode| znode["path"].as_str().unwrap()).collect();
         assert_eq!(paths, ["/", "/b", "/b/%2E", "/b/%data", "/b/.git", "/b/a"]);
         assert_eq!((&read[2]["acl"], &read[2]["base64"]), (&json!(["world:anyone:r"]), &json!("MQ==")));

@@ -2,12 +2,9 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        create::{Field, FieldFault},
-        znode_change::ZnodeFault,
-    },
+use app::model::{
+    create::Field,
+    znode_change::{FileFault, ZnodeFault},
 };
 use axum::{
     Extension, Json,
@@ -83,18 +80,10 @@ pub(super) async fn export(
     Ok((headers, Bytes::from_stream(pieces)).into_response())
 }
 
-/// The znodes of an exported file, as people save it: with a mark of its encoding, any line ends, and empty lines.
-pub fn records(file: &str) -> Result<Vec<Record>> {
-    let lines = file.trim_start_matches('\u{feff}').lines().zip(1..).filter(|(line, _)| !line.trim().is_empty());
-    let read = |(text, line): (&str, u32)| {
-        let no_znode = |fault| wrong(Field::Data, ZnodeFault::Line { line, fault });
-        let record: ZnodeRecord = serde_json::from_str(text).map_err(|error| no_znode(None).because(error))?;
-        record.read().map_err(|error| match error.kind {
-            AppError::Invalid { fault: FieldFault::Znode(fault), .. } => no_znode(Some(Box::new(fault))),
-            _ => error,
-        })
-    };
-    lines.map(read).collect()
+/// Converts a znode of an imported file.
+pub fn record(znode: serde_json::Value) -> Result<Record> {
+    let unknown = |error| wrong(Field::Data, ZnodeFault::File(FileFault::Unknown)).because(error);
+    serde_json::from_value::<ZnodeRecord>(znode).map_err(unknown)?.read()
 }
 
 /// Creates znodes, parents first. What is there already stays as it is: with `replace` it gets the data that is sent.

@@ -1,10 +1,6 @@
 //! Znodes from a file. It is uploaded once: what was checked goes on as text within the page, so that it can be confirmed at any replica and without scripts.
 
-use std::{
-    collections::HashSet,
-    str::{self, Utf8Error},
-    sync::Arc,
-};
+use std::{collections::HashSet, sync::Arc};
 
 use app::{
     model::{
@@ -12,7 +8,7 @@ use app::{
         create::{Field, FieldFault},
         page::ImportFound,
         znode::ZnodePath,
-        znode_change::ZnodeFault,
+        znode_change::{FileFault, ZnodeFault},
     },
     routes,
 };
@@ -29,16 +25,21 @@ use crate::{
     context::OpContext,
     error::{Error, Result},
     http::{AppState, api, multipart, problem, ui},
+    import_file::{self, Limits},
     service::{
         Services,
         znode::{FILE, Imported, Record, invalid},
     },
 };
 
+const NAMED_SKIPPED: usize = 10;
+
 /// What both forms of the page send.
 #[derive(Default)]
 struct Sent {
+    /// The file as JSON lines.
     lines: String,
+    skipped: Vec<String>,
     to: String,
     replace: bool,
     /// Only with what was checked before.
@@ -89,11 +90,11 @@ pub async fn import_znodes(
 }
 
 async fn check(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, records: Vec<Record>, sent: Sent) -> Result<ImportFound> {
-    let Sent { lines, to, replace, .. } = sent;
+    let Sent { lines, skipped, to, replace, .. } = sent;
     let (rows, is_all) = services.compare_file(cx, name, &records).await?;
     let Imported { created, replaced, same, conflicts, counters_behind, .. } =
         services.import_znodes(cx, name, records, (replace, "", true)).await?;
-    Ok(ImportFound { lines, to, replace, created, replaced, same, conflicts, counters_behind, rows, is_all })
+    Ok(ImportFound { lines, to, replace, created, replaced, same, conflicts, counters_behind, skipped, rows, is_all })
 }
 
 async fn read(request: Request) -> Result<Sent> {
@@ -101,7 +102,7 @@ async fn read(request: Request) -> Result<Sent> {
     for (name, bytes) in multipart::fields(request).await? {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
-            "file" | "lines" => sent.lines = str::from_utf8(&bytes).map_err(|error| no_text(&bytes, error))?.to_owned(),
+            "file" | "lines" => read_file(&bytes, &mut sent).map_err(|fault| wrong(FieldFault::Znode(fault)))?,
             "to" => sent.to = text(),
             "replace" => sent.replace = true,
             "on" => sent.chosen.extend(ZnodePath::parse_input(&text())),
@@ -110,21 +111,31 @@ async fn read(request: Request) -> Result<Sent> {
             _ => {}
         }
     }
-    match sent.lines.len() {
-        0 => Err(wrong(FieldFault::Missing)),
-        length if length > FILE => Err(wrong(FieldFault::Znode(ZnodeFault::TooLong { bytes: length as u64, most: FILE as u64 }))),
-        _ => Ok(sent),
+    if sent.lines.is_empty() { Err(wrong(FieldFault::Missing)) } else { Ok(sent) }
+}
+
+fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFault> {
+    // The confirmation brings the lines back with CRLF, so they need room to grow.
+    let file = import_file::read(bytes, Limits { in_memory: FILE, total: 2 * FILE as u64 })?;
+    sent.skipped = file.skipped.into_iter().take(NAMED_SKIPPED).collect();
+    for znode in file.znodes {
+        sent.lines.extend([znode?.to_string().as_str(), "\n"]);
+        if sent.lines.len() > FILE {
+            return Err(ZnodeFault::File(FileFault::TooLarge { most: FILE as u64 }));
+        }
     }
+    Ok(())
 }
 
 /// The znodes of the lines, below another path where one is given.
 fn records(sent: &Sent) -> Result<Vec<Record>> {
-    let mut records = api::records(&sent.lines)?;
+    let mut records = sent.lines.lines().map(|line| api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
     if !sent.to.is_empty() {
         let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         for record in &mut records {
-            record.path = record.path.moved(&from, &to).unwrap_or_else(|| record.path.clone());
+            let outside = || FileFault::Outside { path: record.path.as_str().chars().take(100).collect() };
+            record.path = record.path.moved(&from, &to).ok_or_else(|| wrong(FieldFault::Znode(ZnodeFault::File(outside()))))?;
         }
     }
     Ok(records)
@@ -132,9 +143,4 @@ fn records(sent: &Sent) -> Result<Vec<Record>> {
 
 fn wrong(fault: FieldFault) -> Error {
     invalid((Field::Data, fault))
-}
-
-fn no_text(bytes: &[u8], error: Utf8Error) -> Error {
-    let line = bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count() as u32 + 1;
-    wrong(FieldFault::Znode(ZnodeFault::Line { line, fault: None })).because(error)
 }

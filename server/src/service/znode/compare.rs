@@ -106,7 +106,7 @@ impl Services {
             if bytes > MAX_CARRIED_BYTES {
                 return Err(blocked(&path, ZnodeObstacle::TooManyBytes { most: MAX_CARRIED_BYTES as u64 }));
             }
-            records.push(Record { path: to, data, may_be_null: false, acl, sequence: stat.sequence() });
+            records.push(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence: stat.sequence() });
         }
         self.import_znodes(cx, &with, records, (true, reason, false)).await
     }

@@ -27,6 +27,8 @@ pub struct Record {
     pub data: Option<Vec<u8>>,
     /// Whether empty data may have been null: older exports, and those of other tools, don't say.
     pub may_be_null: bool,
+    /// Whether it is only there as a parent, so that an existing znode keeps its data.
+    pub keeps_data: bool,
     pub acl: Vec<Acl>,
     /// The number of its next sequential child; 0 also if that is unknown.
     pub sequence: u32,
@@ -37,7 +39,7 @@ impl Record {
     pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
         let may_be_null = bytes.is_empty() && null.is_none();
         let is_null = bytes.is_empty() && null == Some(true);
-        Self { path, data: (!is_null).then_some(bytes), may_be_null, acl, sequence: 0 }
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0 }
     }
 
     /// Returns the data, null as empty.
@@ -67,7 +69,7 @@ impl Record {
 
     /// Whether a znode with this data is as the record says.
     pub fn has_data(&self, data: Option<&[u8]>) -> bool {
-        self.data.as_deref() == data || (self.may_be_null && data.is_none())
+        self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
     }
 
     /// As a line of a file, which says data as text where it is text.
@@ -153,5 +155,5 @@ async fn record(session: &Session, found: Found, is_told: bool) -> Result<Option
         acl => acl?,
     };
     let acl = if is_told { acl } else { acl.into_iter().map(Acl::masked).collect() };
-    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, acl, sequence: stat.sequence() }))
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.sequence() }))
 }

@@ -96,10 +96,48 @@ pub enum ZnodeFault {
     NotADigest,
     /// A line of a file that is no exported znode, and why where that is known.
     Line { line: u32, fault: Option<Box<ZnodeFault>> },
+    /// The znode with this position in a JSON document, counted from 1.
+    Entry { number: u32, fault: Box<ZnodeFault> },
+    /// A file that can't be imported.
+    File(FileFault),
     /// More bytes than a znode may hold.
     TooLong { bytes: u64, most: u64 },
     /// A write of so many bytes, which the ensemble doesn't take.
     AboveMaxBuffer { path: ZnodePath, bytes: u64 },
+}
+
+/// Why a file, or a part of it, can't be imported.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FileFault {
+    /// It has no znodes.
+    Empty,
+    /// A snapshot or a transaction log.
+    ServerData,
+    /// Commands for zkCli.
+    ZkCliScript,
+    /// zip, tar and the like.
+    Archive,
+    /// XML or HTML.
+    Xml,
+    /// No known kind.
+    Unknown,
+    /// It can't be read or unpacked to its end.
+    Damaged,
+    /// Neither UTF-8 nor UTF-16.
+    Encoding,
+    /// More than so many bytes, unpacked.
+    TooLarge { most: u64 },
+    /// A key that its format doesn't have.
+    UnknownKey { key: String },
+    /// A key that is missing, or has a value of another type.
+    WrongValue { key: String },
+    /// One path with two different contents.
+    Duplicate { path: String },
+    /// A line of zkui that deletes.
+    Deletion,
+    /// The file goes to another path, and this znode isn't below its first one.
+    Outside { path: String },
 }
 
 impl ZnodeFault {

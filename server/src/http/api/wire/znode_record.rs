@@ -31,6 +31,10 @@ pub struct ZnodeRecord {
     #[serde(default)]
     #[schema(nullable = false)]
     null: Option<bool>,
+    /// Whether an existing znode keeps its data, even with `replace`: for parents whose data is unknown.
+    #[serde(default, rename = "keepData")]
+    #[schema(nullable = false)]
+    keep_data: bool,
     /// Entries like `sasl:kafka:cdrwa`; everybody may do everything where there are none.
     #[serde(default)]
     #[schema(nullable = false)]
@@ -111,7 +115,7 @@ impl ZnodeRecord {
         let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
         let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
         let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
-        Ok(Record { sequence: self.sequence, ..Record::new(path, data, self.null, acl) })
+        Ok(Record { sequence: self.sequence, keeps_data: self.keep_data, ..Record::new(path, data, self.null, acl) })
     }
 }
 

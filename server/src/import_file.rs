@@ -1,0 +1,124 @@
+//! Reads the files that people import, for the page and the command alike. Every kind becomes the JSON objects of Menagerie's own export.
+//!
+//! JSON lines are streamed. Other kinds are held in memory, because parents must come first.
+
+mod json;
+mod text;
+mod zkui;
+
+use std::{collections::BTreeMap, io::Read, iter};
+
+use app::model::{
+    znode::ZnodePath,
+    znode_change::{FileFault, ZnodeFault},
+};
+use serde_json::Value;
+
+use self::text::{Line, Lines};
+
+type Result<T> = std::result::Result<T, ZnodeFault>;
+
+const ZKCLI_VERBS: [&str; 9] = ["create", "set", "setAcl", "addauth", "delete", "deleteall", "ls", "get", "connect"];
+
+/// The znodes of a file.
+pub struct ImportFile<'a> {
+    /// Parents first. Ends after an error.
+    pub znodes: Box<dyn Iterator<Item = Result<Value>> + 'a>,
+    /// Paths that were left out, because ZooKeeper keeps them for itself.
+    pub skipped: Vec<String>,
+}
+
+/// Limits in bytes, after unpacking.
+#[derive(Clone, Copy, Debug)]
+pub struct Limits {
+    /// Of a line, and of a file that isn't JSON lines.
+    pub in_memory: usize,
+    /// Of any file.
+    pub total: u64,
+}
+
+/// Recognizes the kind of a file by its content. A file without znodes is an error.
+pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>> {
+    let mut lines = Lines::new(source, limits)?.filter(|line| !line.as_ref().is_ok_and(is_comment));
+    let first = lines.next().ok_or(ZnodeFault::File(FileFault::Empty))??;
+    let start = first.text.trim_start();
+    let is_json = start.starts_with(['{', '[']) && !start.starts_with("[zk:");
+    let is_zkui = start.starts_with('/') || start.starts_with("-/");
+    if !is_json && !is_zkui {
+        return Err(other_kind(&first));
+    }
+    let is_json_lines = json::is_own_line(start);
+    let lines = iter::once(Ok(first)).chain(lines);
+    if is_json_lines {
+        let znodes = lines.map(|line| json::read_line(&line?));
+        let until_error = znodes.scan(false, |has_failed, znode| (!std::mem::replace(has_failed, znode.is_err())).then_some(znode));
+        return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
+    }
+    let lines = within(lines, limits.in_memory);
+    let tree = if is_json { json::read_document(lines)? } else { zkui::read(lines)? };
+    let (reserved, own): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| format!("{path}/").starts_with("/zookeeper/"));
+    if own.is_empty() {
+        return Err(ZnodeFault::File(FileFault::Empty));
+    }
+    let skipped = reserved.into_iter().map(|(path, _)| path.into()).collect();
+    Ok(ImportFile { znodes: Box::new(own.into_iter().map(|(_, znode)| Ok(znode))), skipped })
+}
+
+/// Znodes by path. A parent is a prefix of its children, so it sorts before them.
+#[derive(Default)]
+struct Tree(BTreeMap<ZnodePath, Value>);
+
+impl Tree {
+    fn insert(&mut self, znode: Value) -> Result<()> {
+        let path = json::check(&znode)?;
+        match self.0.get(&path) {
+            Some(earlier) if *earlier != znode => Err(ZnodeFault::File(FileFault::Duplicate { path: shorten(path.as_str()) })),
+            _ => {
+                self.0.insert(path, znode);
+                Ok(())
+            }
+        }
+    }
+}
+
+/// Blank lines, comments, and the fences of Markdown.
+fn is_comment(line: &Line) -> bool {
+    let text = line.text.trim();
+    text.is_empty() || ["#", "//", "```"].iter().any(|start| text.starts_with(start))
+}
+
+fn other_kind(first: &Line) -> ZnodeFault {
+    let word = first.text.split_whitespace().next().unwrap_or_default();
+    ZnodeFault::File(if ZKCLI_VERBS.contains(&word) || word == "[zk:" {
+        FileFault::ZkCliScript
+    } else if word.starts_with('<') {
+        FileFault::Xml
+    } else {
+        return ZnodeFault::Line { line: first.number, fault: Some(Box::new(ZnodeFault::File(FileFault::Unknown))) };
+    })
+}
+
+fn within(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl Iterator<Item = Result<Line>> {
+    let mut bytes = 0;
+    lines.map(move |line| {
+        let line = line?;
+        bytes += line.text.len();
+        if bytes > max_bytes { Err(too_large(max_bytes as u64)) } else { Ok(line) }
+    })
+}
+
+const fn too_large(most: u64) -> ZnodeFault {
+    ZnodeFault::File(FileFault::TooLarge { most })
+}
+
+fn at_line(line: u32, fault: ZnodeFault) -> ZnodeFault {
+    ZnodeFault::Line { line, fault: Some(Box::new(fault)) }
+}
+
+/// Errors travel in addresses.
+fn shorten(text: &str) -> String {
+    text.chars().take(100).collect()
+}
+
+#[cfg(test)]
+mod tests;

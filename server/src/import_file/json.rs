@@ -1,0 +1,149 @@
+//! JSON: Menagerie's own export, as lines, an array or indented objects, and the exports of ZooNavigator and zk-shell.
+
+use app::model::{
+    znode::{Acl, ZnodePath},
+    znode_change::{FileFault, ZnodeFault},
+};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use serde_json::{Deserializer, Map, Value, json};
+
+use super::{Line, Result, Tree, at_line, shorten};
+
+/// ZooKeeper's permissions: their letters, bits, and names in ZooNavigator.
+const PERMISSIONS: [(char, u64, &str); 5] =
+    [('c', 4, "create"), ('d', 8, "delete"), ('r', 1, "read"), ('w', 2, "write"), ('a', 16, "admin")];
+
+/// Whether a first line is one of JSON lines.
+pub fn is_own_line(text: &str) -> bool {
+    text.starts_with('{') && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
+}
+
+pub fn read_line(line: &Line) -> Result<Value> {
+    let znode: Value = serde_json::from_str(line.text.trim()).map_err(|_| ZnodeFault::Line { line: line.number, fault: None })?;
+    check(&znode).map_err(|fault| at_line(line.number, fault))?;
+    Ok(znode)
+}
+
+/// Checks an object of Menagerie's own format, and returns its path.
+pub fn check(znode: &Value) -> Result<ZnodePath> {
+    let path = znode["path"].as_str().ok_or_else(|| wrong_value("path"))?;
+    let path = ZnodePath::parse_input(path).map_err(ZnodeFault::Path)?;
+    for (key, value) in znode.as_object().into_iter().flatten() {
+        let is_valid = match (key.as_str(), value) {
+            ("path", _) | ("text" | "base64" | "null", Value::Null) | ("null" | "keepData", Value::Bool(_)) => true,
+            ("text", Value::String(_)) => znode["base64"].is_null(),
+            ("base64", Value::String(text)) => STANDARD.decode(text.split_ascii_whitespace().collect::<String>()).is_ok(),
+            ("sequence", number) => number.as_u64().is_some_and(|number| u32::try_from(number).is_ok()),
+            ("acl", Value::Array(entries)) => {
+                for entry in entries {
+                    let entry = entry.as_str().ok_or_else(|| wrong_value(key))?;
+                    entry.parse::<Acl>().map_err(|_| ZnodeFault::bad_acl_entry(entry))?;
+                }
+                true
+            }
+            ("text" | "base64" | "null" | "keepData" | "acl", _) => false,
+            _ => return Err(ZnodeFault::File(FileFault::UnknownKey { key: shorten(key) })),
+        };
+        if !is_valid {
+            return Err(wrong_value(key));
+        }
+    }
+    Ok(path)
+}
+
+/// Reads one JSON value, or several in a row.
+pub fn read_document(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {
+    let mut text = String::new();
+    let mut numbers = Vec::new();
+    for line in lines {
+        let line = line?;
+        text.extend([line.text.as_str(), "\n"]);
+        numbers.push(line.number);
+    }
+    let mut entries = Entries::default();
+    for value in Deserializer::from_str(&text).into_iter::<Value>() {
+        let value = value.map_err(|error| {
+            let line = numbers.get(error.line().saturating_sub(1)).or(numbers.last()).copied().unwrap_or(1);
+            ZnodeFault::Json { line, column: error.column() as u32 }
+        })?;
+        entries.read(value).map_err(|fault| ZnodeFault::Entry { number: entries.read + 1, fault: Box::new(fault) })?;
+    }
+    Ok(entries.tree)
+}
+
+#[derive(Default)]
+struct Entries {
+    tree: Tree,
+    read: u32,
+}
+
+impl Entries {
+    /// serde_json limits the depth.
+    fn read(&mut self, value: Value) -> Result<()> {
+        match value {
+            Value::Array(items) => items.into_iter().try_for_each(|item| self.read(item)),
+            Value::Object(fields) if fields.contains_key("path") => self.add(fields.into()),
+            // ZooNavigator: the head of a tree, and its tail of children.
+            Value::Object(mut fields) if fields.contains_key("h") => {
+                self.add(from_zoonavigator(&fields["h"])?)?;
+                fields.remove("t").map_or(Ok(()), |children| self.read(children))
+            }
+            Value::Object(fields) if fields.keys().all(|key| key.starts_with('/')) => {
+                fields.iter().try_for_each(|(path, znode)| self.add(from_zk_shell(path, znode)?))
+            }
+            _ => Err(ZnodeFault::File(FileFault::Unknown)),
+        }
+    }
+
+    fn add(&mut self, znode: Value) -> Result<()> {
+        self.tree.insert(znode)?;
+        self.read += 1;
+        Ok(())
+    }
+}
+
+fn from_zoonavigator(head: &Value) -> Result<Value> {
+    let fields = only_keys(head, "h", &["path", "data", "acl"])?;
+    let entry = |entry: &Value| {
+        let names: Vec<&str> = entry["permissions"].as_array()?.iter().map(Value::as_str).collect::<Option<_>>()?;
+        let letters = names.iter().map(|name| PERMISSIONS.iter().find(|(.., known)| known == name).map(|(letter, ..)| *letter));
+        Some(format!("{}:{}:{}", entry["scheme"].as_str()?, entry["id"].as_str()?, letters.collect::<Option<String>>()?))
+    };
+    Ok(json!({ "path": head["path"], "base64": base64(fields, "data")?, "acl": acl(fields, "acl", entry)? }))
+}
+
+fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
+    let fields = only_keys(znode, path, &["content", "acls"])?;
+    let entry = |entry: &Value| {
+        let bits = entry["perms"].as_u64()?;
+        let letters: String = PERMISSIONS.iter().filter(|(_, bit, _)| bits & bit != 0).map(|(letter, ..)| *letter).collect();
+        Some(format!("{}:{}:{letters}", entry["id"]["scheme"].as_str()?, entry["id"]["id"].as_str()?))
+    };
+    Ok(json!({ "path": path, "base64": base64(fields, "content")?, "acl": acl(fields, "acls", entry)? }))
+}
+
+/// An unknown key may hold data, which must not be dropped.
+fn only_keys<'a>(value: &'a Value, name: &str, known: &[&str]) -> Result<&'a Map<String, Value>> {
+    let fields = value.as_object().ok_or_else(|| wrong_value(name))?;
+    match fields.keys().find(|key| !known.contains(&key.as_str())) {
+        Some(key) => Err(ZnodeFault::File(FileFault::UnknownKey { key: shorten(key) })),
+        None => Ok(fields),
+    }
+}
+
+fn base64<'a>(fields: &'a Map<String, Value>, key: &str) -> Result<&'a str> {
+    match fields.get(key) {
+        None | Some(Value::Null) => Ok(""),
+        Some(Value::String(text)) if STANDARD.decode(text).is_ok() => Ok(text),
+        Some(_) => Err(wrong_value(key)),
+    }
+}
+
+fn acl(fields: &Map<String, Value>, key: &str, entry: impl Fn(&Value) -> Option<String>) -> Result<Vec<String>> {
+    let Some(entries) = fields.get(key) else { return Ok(Vec::new()) };
+    entries.as_array().and_then(|entries| entries.iter().map(entry).collect()).ok_or_else(|| wrong_value(key))
+}
+
+fn wrong_value(key: &str) -> ZnodeFault {
+    ZnodeFault::File(FileFault::WrongValue { key: shorten(key) })
+}

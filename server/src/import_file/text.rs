@@ -1,0 +1,136 @@
+//! The lines of a file: unpacked, in UTF-8 or UTF-16, with any line ends.
+
+use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
+
+use app::model::znode_change::{FileFault, ZnodeFault};
+use flate2::read::MultiGzDecoder;
+
+use super::{Limits, Result, at_line, too_large};
+
+/// Enough for the mark of a tar archive.
+const HEAD_BYTES: u64 = 512;
+const GZIP: &[u8] = &[0x1f, 0x8b];
+const ARCHIVES: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
+
+pub struct Line {
+    /// Counted from 1.
+    pub number: u32,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Encoding {
+    Utf8,
+    Utf16Le,
+    Utf16Be,
+}
+
+pub struct Lines<'a> {
+    source: Take<BufReader<Box<dyn Read + 'a>>>,
+    encoding: Encoding,
+    limits: Limits,
+    number: u32,
+    /// Whether a line feed that comes next belongs to the last line.
+    is_after_return: bool,
+}
+
+impl<'a> Lines<'a> {
+    pub fn new(source: impl Read + 'a, limits: Limits) -> Result<Self> {
+        let (mut head, mut source) = peek(Box::new(source))?;
+        if head.starts_with(GZIP) {
+            (head, source) = peek(Box::new(MultiGzDecoder::new(source)))?;
+        }
+        let encoding = match head[..] {
+            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => return Err(ZnodeFault::File(FileFault::ServerData)),
+            _ if is_archive(&head) => return Err(ZnodeFault::File(FileFault::Archive)),
+            [0xff, 0xfe, ..] | [1..0x80, 0, ..] => Encoding::Utf16Le,
+            [0xfe, 0xff, ..] | [0, 1..0x80, ..] => Encoding::Utf16Be,
+            _ => Encoding::Utf8,
+        };
+        Ok(Self {
+            source: BufReader::new(source).take(limits.total.saturating_add(1)),
+            encoding,
+            limits,
+            number: 0,
+            is_after_return: false,
+        })
+    }
+
+    fn read_line(&mut self) -> Result<Option<Line>> {
+        let mut bytes = Vec::new();
+        loop {
+            if self.encoding == Encoding::Utf8 {
+                self.copy_plain_bytes(&mut bytes).map_err(unreadable)?;
+            }
+            let unit = self.next_unit().map_err(unreadable)?;
+            if self.source.limit() == 0 {
+                return Err(too_large(self.limits.total));
+            }
+            if bytes.len() > self.limits.in_memory {
+                return Err(at_line(self.number + 1, too_large(self.limits.in_memory as u64)));
+            }
+            let follows_return = std::mem::replace(&mut self.is_after_return, unit == Some(0x0d));
+            match unit {
+                None if bytes.is_empty() => return Ok(None),
+                Some(0x0a) if follows_return && bytes.is_empty() => {}
+                None | Some(0x0a | 0x0d) => break,
+                Some(unit) if self.encoding == Encoding::Utf8 => bytes.push(unit as u8),
+                Some(unit) => bytes.extend(unit.to_le_bytes()),
+            }
+        }
+        self.number = self.number.saturating_add(1);
+        let text = match self.encoding {
+            Encoding::Utf8 => String::from_utf8(bytes).ok(),
+            _ => char::decode_utf16(bytes.chunks(2).map(|two| u16::from_le_bytes([two[0], two[1]]))).map(|c| c.ok()).collect(),
+        };
+        let mut text = text.ok_or_else(|| at_line(self.number, ZnodeFault::File(FileFault::Encoding)))?;
+        // Also in the middle, where files were concatenated.
+        if text.starts_with('\u{feff}') {
+            text.remove(0);
+        }
+        Ok(Some(Line { number: self.number, text }))
+    }
+
+    /// Copies what is buffered, up to the end of the line.
+    fn copy_plain_bytes(&mut self, line: &mut Vec<u8>) -> io::Result<()> {
+        let buffered = self.source.fill_buf()?;
+        let length = buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
+        line.extend_from_slice(&buffered[..length]);
+        self.source.consume(length);
+        Ok(())
+    }
+
+    fn next_unit(&mut self) -> io::Result<Option<u16>> {
+        let Some(first) = (&mut self.source).bytes().next().transpose()? else { return Ok(None) };
+        if self.encoding == Encoding::Utf8 {
+            return Ok(Some(first.into()));
+        }
+        // Half a unit becomes a lone surrogate, which is reported with its line.
+        let Some(second) = (&mut self.source).bytes().next().transpose()? else { return Ok(Some(0xd800)) };
+        Ok(Some(if self.encoding == Encoding::Utf16Le { u16::from_le_bytes([first, second]) } else { u16::from_be_bytes([first, second]) }))
+    }
+}
+
+impl Iterator for Lines<'_> {
+    type Item = Result<Line>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        self.read_line().transpose()
+    }
+}
+
+/// Returns the first bytes, and a reader that still has them.
+fn peek<'a>(mut source: Box<dyn Read + 'a>) -> Result<(Vec<u8>, Box<dyn Read + 'a>)> {
+    let mut head = Vec::new();
+    source.by_ref().take(HEAD_BYTES).read_to_end(&mut head).map_err(unreadable)?;
+    Ok((head.clone(), Box::new(Cursor::new(head).chain(source))))
+}
+
+fn is_archive(head: &[u8]) -> bool {
+    let is_tar = head.get(257..262) == Some(b"ustar") && head.contains(&0);
+    is_tar || head.starts_with(GZIP) || ARCHIVES.iter().any(|mark| head.starts_with(mark))
+}
+
+fn unreadable(_: io::Error) -> ZnodeFault {
+    ZnodeFault::File(FileFault::Damaged)
+}

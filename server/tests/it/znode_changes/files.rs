@@ -1,0 +1,96 @@
+//! Files of other tools, and plain folders.
+
+use std::fs;
+
+use super::*;
+
+const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/samples/import");
+const READ_TREE: &str = "def walk(p): return {p[len(root):]: (zk.get(p)[0] or b'').decode(), **{k: v for c in zk.get_children(p) for k, v in walk(f'{p}/{c}').items()}}
+result = walk(root)";
+
+impl Desk {
+    async fn import(&self, from: &str, under: &str, flags: &[&str]) -> (i32, String) {
+        self.command("import", &[&[from, "--under", &self.at(under), "--reason", "x"], flags].concat()).await
+    }
+
+    /// Returns the page that checks a file, or the one that its refusal leads to.
+    async fn upload(&self, sample: &str, to: &str) -> String {
+        let (kind, body) = multipart(&[("file", &fs::read(format!("{SAMPLES}/{sample}")).unwrap()), ("to", self.at(to).as_bytes())]);
+        let url = format!("{}{}/znodes/import", self.panel.url, self.address);
+        let answer = self.panel.client.post(url).header("content-type", kind).body(body).send().await.unwrap();
+        match answer.headers().get("location") {
+            Some(location) => self.panel.get(location.to_str().unwrap()).await.text().await.unwrap(),
+            None => answer.text().await.unwrap(),
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_imports_exports_of_other_tools_and_plain_folders() {
+    let desk = Desk::new("files").await;
+    for parent in ["/zkui", "/solr"] {
+        desk.plant(parent, b"stays").await;
+    }
+    for (sample, under) in
+        [("zoonavigator-export.gz", "/nav"), ("zk-shell-backup.json", "/shell"), ("zkui-export.txt", "/zkui"), ("solr-conf", "/solr")]
+    {
+        let (code, said) = desk.import(&format!("{SAMPLES}/{sample}"), under, &["--replace"]).await;
+        assert_eq!(code, 0, "{sample}: {said}");
+    }
+    let tree = desk.kazoo(&[READ_TREE]).await;
+    for (path, data) in
+        [("/nav/currency", "EUR"), ("/shell/retries", "3"), ("/zkui/currency", "EUR"), ("/zkui", "stays"), ("/solr", "stays")]
+    {
+        assert_eq!(tree[path], data, "{path}");
+    }
+    for file in ["solrconfig.xml", "managed-schema.xml", "lang/stopwords_de.txt"] {
+        assert_eq!(tree[format!("/solr/{file}")], fs::read_to_string(format!("{SAMPLES}/solr-conf/{file}")).unwrap());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_writes_nothing_of_a_file_with_a_late_mistake() {
+    let desk = Desk::new("mistake").await;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let good: Vec<String> = (0..1_500).map(|n| format!("{{\"path\":\"/a/{n}\"}}")).collect();
+    fs::write(&file, format!("{{\"path\":\"/a\"}}\n{}\n{{\"path\":\"/a/b\",\"data\":1}}", good.join("\n"))).unwrap();
+    let (code, said) = desk.import(file.path().to_str().unwrap(), "/a", &[]).await;
+    assert!(code != 0 && said.contains("Line 1502: Unknown key “data”"), "{said}");
+    assert_eq!(desk.bytes("/a").await, None);
+    let (code, said) = desk.import(&format!("{SAMPLES}/export-empty.jsonl"), "/a", &[]).await;
+    assert!(code != 0 && said.contains("The file has no znodes"), "{said}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn page_checks_the_same_files_as_the_command() {
+    let desk = Desk::new("uploads").await;
+    edits(&desk.panel).await;
+    for (sample, expected) in [
+        ("zoonavigator-export.gz", "3 znodes to create"),
+        ("zkui-export.txt", "4 znodes to create"),
+        ("export-utf16.jsonl", "4 znodes to create"),
+        ("export-array.json", "4 znodes to create"),
+        ("backup.jsonl.gz", "znodes to create"),
+        ("snapshot.a", "ZooKeeper snapshot"),
+        ("zkcli-script.txt", "zkCli script"),
+        ("export-empty.jsonl", "The file has no znodes"),
+    ] {
+        let page = desk.upload(sample, "/new").await;
+        assert!(page.contains(expected), "{sample}: {page}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn export_refuses_names_that_the_file_system_confuses() {
+    let desk = Desk::new("case").await;
+    desk.plant("/App", b"upper").await;
+    let folder = tempfile::tempdir().unwrap();
+    let export = async || desk.command("export", &[&desk.root, "--to", folder.path().to_str().unwrap()]).await;
+    assert_eq!(export().await.0, 0);
+    desk.plant("/app", b"lower").await;
+    // Resolves the name as a file system that ignores case does. On such a one the link isn't needed, and fails.
+    drop(std::os::unix::fs::symlink("App", folder.path().join("app")));
+    let (code, said) = export().await;
+    assert!(code != 0 && said.contains("this file system"), "{said}");
+    assert_eq!(fs::read(folder.path().join("App/%data")).unwrap(), b"upper");
+}
