@@ -86,7 +86,7 @@ fn connection(line: &str) -> Option<Connection> {
 /// The ephemeral znodes in the answer to `dump`.
 pub fn dump(text: &str) -> PathsBySession {
     let (mut all, mut own) = (PathsBySession::new(), None);
-    for line in text.lines().skip_while(|line| !line.starts_with("Sessions with PathsBySession")).skip(1) {
+    for line in text.lines().skip_while(|line| !line.starts_with("Sessions with Ephemerals")).skip(1) {
         match line.strip_prefix('\t') {
             Some(path) => all.entry(own.unwrap_or_default()).or_default().push(path.to_owned()),
             None => match line.trim_end_matches(':').strip_prefix("0x").and_then(|_| session(line.trim_end_matches(':'))) {
@@ -116,10 +116,10 @@ mod tests {
 
     #[test]
     fn both_sources_tell_the_same_ephemeral_znodes() {
-        let admin: Dump = serde_json::from_str(include_str!("fixtures/3.8.0-leader.dump.json")).unwrap();
-        let (told, admin) = (dump(include_str!("fixtures/3.8.0-leader.dump.txt")), admin.all());
+        let admin: Dump = serde_json::from_str(include_str!("fixtures/3.9.4-standalone.dump.json")).unwrap();
+        let (told, admin) = (dump(include_str!("fixtures/3.9.4-standalone.dump.txt")), admin.all());
         assert_eq!(told, admin);
-        assert_eq!(admin[&0x0200_002d_52d1_0001], ["/app/brokers/ids/2", "/app/locks/lock-0000000004"]);
+        assert_eq!(admin[&0x0100_0242_1002_0001], ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]);
     }
 
     #[test]
