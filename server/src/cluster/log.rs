@@ -1,10 +1,10 @@
 //! A server's log, as Kubernetes has it. It is passed on and not kept: a log may hold anything.
 
-use std::{io, time::Duration};
+use std::{io, pin::pin, time::Duration};
 
 use app::model::{Permission, Timestamp};
 use futures::{
-    AsyncBufRead, AsyncBufReadExt, StreamExt,
+    AsyncBufRead, AsyncBufReadExt, AsyncReadExt, StreamExt,
     stream::{self, BoxStream},
 };
 use k8s_openapi::{api::core::v1::Pod, jiff};
@@ -48,7 +48,12 @@ impl Cluster {
             ..LogParams::default()
         };
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        within(format!("the log of Pod {pod}"), pods.logs(pod, &params)).await
+        // `Api::logs` fails on one byte that isn't UTF-8, as where `limit_bytes` cuts a character.
+        let mut log = pin!(within(format!("the log of Pod {pod}"), pods.log_stream(pod, &params)).await?);
+        let mut bytes = Vec::new();
+        // What came before a break still counts.
+        drop(timeout(SILENCE, log.read_to_end(&mut bytes)).await);
+        Ok(String::from_utf8_lossy(&bytes).into_owned())
     }
 
     /// Lines as they arrive, each with its time and a space before it.

@@ -43,7 +43,14 @@ pub fn read(log: &str) -> LastWords {
         let of = |line: &str| table.iter().find(|(words, _)| line.contains(words)).map(|(_, fault)| fault.clone());
         log.lines().rev().find_map(of)
     };
-    let fault = log.lines().rev().find_map(unlisted).or_else(|| known(&CAUSES)).or_else(|| of_another(log)).or_else(|| known(&OUTCOMES));
+    let fault = log
+        .lines()
+        .rev()
+        .find_map(unlisted)
+        .or_else(|| known(&CAUSES))
+        .or_else(|| log.lines().rev().find_map(too_large))
+        .or_else(|| cannot_listen(log))
+        .or_else(|| known(&OUTCOMES));
     let mut unreached: Vec<Unreached> = Vec::new();
     for tried in log.lines().rev().filter_map(tried) {
         if !unreached.iter().any(|known| known.myid == tried.myid) {
@@ -59,15 +66,24 @@ fn unlisted(line: &str) -> Option<ServerFault> {
     Some(id).filter(|id| is_number(id)).map(|id| ServerFault::IdUnlisted { id: id.to_owned() })
 }
 
-/// A server listens where its list says that its id is: on another pod's address it cannot.
-fn of_another(log: &str) -> Option<ServerFault> {
+/// A client's oversized request is logged as "Len error" instead.
+fn too_large(line: &str) -> Option<ServerFault> {
+    let bytes = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
+    Some(ServerFault::TransactionTooLarge { bytes })
+}
+
+/// A server listens where its list says that its ID is. That name may not resolve, or may resolve to another pod.
+fn cannot_listen(log: &str) -> Option<ServerFault> {
     let lines: Vec<&str> = log.lines().collect();
-    let told = lines.windows(2).rev().find(|two| two[1].contains("Cannot assign requested address"))?;
-    let address = told[0].split_once("while listening to address ").and_then(|(_, address)| place(address)).map(|(host, address, port)| {
-        let host = if host.is_empty() { address.unwrap_or_default() } else { host };
-        format!("{host}:{port}")
-    });
-    Some(ServerFault::IdOfAnother { address })
+    let is_failure = |line: &str| line.contains("Cannot assign requested address") || line.contains("SocketException: Unresolved address");
+    let told = lines.windows(2).rev().find(|two| is_failure(two[1]))?;
+    Some(match told[0].split_once("while listening to address ").and_then(|(_, address)| place(address)) {
+        Some((host, None, _)) => ServerFault::HostsUnknown { hosts: vec![host] },
+        Some((host, Some(ip), port)) => {
+            ServerFault::CannotListen { address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })) }
+        }
+        None => ServerFault::CannotListen { address: None },
+    })
 }
 
 /// `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`.
@@ -100,7 +116,7 @@ mod tests {
     use super::*;
 
     /// Written by servers of 3.9.4 that were made to fail in that way.
-    const SEEN: [(&str, &str); 15] = [
+    const SEEN: [(&str, &str); 17] = [
         ("admin-port-taken", include_str!("fixtures/log/admin-port-taken.txt")),
         ("certificate-expired", include_str!("fixtures/log/certificate-expired.txt")),
         ("config-invalid", include_str!("fixtures/log/config-invalid.txt")),
@@ -116,6 +132,8 @@ mod tests {
         ("id-taken", include_str!("fixtures/log/id-taken.txt")),
         ("id-unlisted", include_str!("fixtures/log/id-unlisted.txt")),
         ("others-away", include_str!("fixtures/log/others-away.txt")),
+        ("own-name-unknown", include_str!("fixtures/log/own-name-unknown.txt")),
+        ("transaction-too-large", include_str!("fixtures/log/transaction-too-large.txt")),
     ];
 
     fn expected(name: &str) -> Option<ServerFault> {
@@ -130,7 +148,9 @@ mod tests {
             "epoch-outdated" => ServerFault::EpochOutdated,
             "heap-exhausted" => ServerFault::HeapExhausted,
             "id-missing" | "id-no-number" => ServerFault::IdMissing,
-            "id-of-another" => ServerFault::IdOfAnother { address: Some("203.0.113.9:22311".into()) },
+            "own-name-unknown" => ServerFault::HostsUnknown { hosts: vec!["zk-0.zk.invalid".into()] },
+            "transaction-too-large" => ServerFault::TransactionTooLarge { bytes: 3_060_048 },
+            "id-of-another" => ServerFault::CannotListen { address: Some("203.0.113.9:22311".into()) },
             "id-taken" => ServerFault::IdTaken,
             "id-unlisted" => ServerFault::IdUnlisted { id: "4".into() },
             _ => return None,

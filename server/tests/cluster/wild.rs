@@ -122,7 +122,11 @@ async fn a_member_whose_others_were_scaled_away_says_what_brings_them_back() {
 
 /// The findings that members' own logs bring, once there are any.
 async fn faulty(panel: &TestPanel, name: &EnsembleName) -> Vec<(Vec<MyId>, ServerFault)> {
-    until(panel, name, |status| status.findings.iter().any(|finding| matches!(finding, Finding::Faulty { .. }))).await;
+    // Exit code 14 alone says only that; the log then says why.
+    let is_explained =
+        |finding: &Finding| matches!(finding, Finding::Faulty { fault, .. } if !matches!(fault, ServerFault::CannotListen { .. }));
+    let is_vague = |finding: &Finding| matches!(finding, Finding::Faulty { .. }) && !is_explained(finding);
+    until(panel, name, |status| status.findings.iter().any(is_explained) && !status.findings.iter().any(is_vague)).await;
     let status = panel.panel.services.present.board.find(name).unwrap().status;
     let of = |finding: &Finding| match finding {
         Finding::Faulty { members, fault } => Some((members.clone(), fault.clone())),

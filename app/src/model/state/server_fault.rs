@@ -28,6 +28,10 @@ pub enum ServerFault {
     IdTaken,
     /// Its list gives its id the address of another server.
     IdOfAnother { address: Option<String> },
+    /// It can't bind its election port, and the address isn't known to be another server's.
+    CannotListen { address: Option<String> },
+    /// A transaction of so many bytes is above its `jute.maxbuffer`.
+    TransactionTooLarge { bytes: u32 },
     /// Its settings cannot be read.
     ConfigInvalid,
     /// The AdminServer's port is taken by another program.
@@ -43,7 +47,15 @@ pub enum ServerFault {
 impl ServerFault {
     /// Whether it may pass by itself: names follow their pods after seconds.
     pub const fn may_pass(&self) -> bool {
-        matches!(self, Self::HostsUnknown { .. } | Self::AddressOutdated { .. } | Self::IdOfAnother { .. } | Self::IdTaken)
+        matches!(
+            self,
+            Self::HostsUnknown { .. } | Self::AddressOutdated { .. } | Self::IdOfAnother { .. } | Self::CannotListen { .. } | Self::IdTaken
+        )
+    }
+
+    /// Whether a new, empty volume ends it.
+    pub const fn is_cured_by_replacing(&self) -> bool {
+        self.is_of_data() || matches!(self, Self::DiskFull { .. })
     }
 
     /// Whether the member's own copy of the data is what is wrong, which the others can give it anew.

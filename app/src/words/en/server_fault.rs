@@ -1,7 +1,10 @@
 //! Why members do not serve, by their own logs, in English.
 
 use super::{finding::ones, list};
-use crate::model::{MyId, ServerFault};
+use crate::{
+    model::{MyId, ServerFault},
+    words::number::thousands,
+};
 
 /// A whole sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
@@ -27,6 +30,10 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
             "{who} can't listen: in the server list, {} to other servers.",
             if many { "their IDs belong" } else { "the ID belongs" }
         ),
+        ServerFault::CannotListen { address } => format!("{who} can't listen on {}.", address.as_deref().unwrap_or("the election port")),
+        ServerFault::TransactionTooLarge { bytes } => {
+            format!("{who} can't read a transaction of {} bytes: it exceeds jute.maxbuffer.", thousands((*bytes).into()))
+        }
         ServerFault::ConfigInvalid => format!("{who} can't start: the configuration is invalid."),
         ServerFault::AdminPortTaken => format!("{who} can't start: the AdminServer's port is in use."),
         ServerFault::CertificateExpired => format!("{who} can't connect to the other members: a certificate has expired."),
@@ -53,6 +60,10 @@ pub const fn advice(fault: &ServerFault) -> &'static str {
         }
         ServerFault::IdTaken => "give each server its own ID in its myid file.",
         ServerFault::IdOfAnother { .. } => "compare the myid files with the server list; two may be swapped.",
+        ServerFault::CannotListen { .. } => "check that its name in the server list resolves to its pod, and that the port is free.",
+        ServerFault::TransactionTooLarge { .. } => {
+            "raise -Djute.maxbuffer above that size on all members. Keep the volumes: the data is intact."
+        }
         ServerFault::ConfigInvalid => "read the reason in the pod's log and correct zoo.cfg.",
         ServerFault::AdminPortTaken => "set another admin.serverPort.",
         ServerFault::CertificateExpired => "renew the certificate.",

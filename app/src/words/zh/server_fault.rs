@@ -1,7 +1,10 @@
 //! Why members do not serve, by their own logs, in Chinese.
 
 use super::{finding::ones, list};
-use crate::model::{MyId, ServerFault};
+use crate::{
+    model::{MyId, ServerFault},
+    words::number::thousands,
+};
 
 /// A whole sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
@@ -19,6 +22,11 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
         ServerFault::IdTaken => format!("{who}被另一个使用相同 ID 的服务器拒绝。"),
         ServerFault::IdOfAnother { address: Some(address) } => format!("{who}无法监听 {address}：在服务器列表中，该 ID 属于另一个服务器。"),
         ServerFault::IdOfAnother { address: None } => format!("{who}无法监听：在服务器列表中，其 ID 属于其他服务器。"),
+        ServerFault::CannotListen { address: Some(address) } => format!("{who}无法监听 {address}。"),
+        ServerFault::CannotListen { address: None } => format!("{who}无法监听选举端口。"),
+        ServerFault::TransactionTooLarge { bytes } => {
+            format!("{who}无法读取一个 {} 字节的事务：它超过了 jute.maxbuffer。", thousands((*bytes).into()))
+        }
         ServerFault::ConfigInvalid => format!("{who}无法启动：配置无效。"),
         ServerFault::AdminPortTaken => format!("{who}无法启动：AdminServer 的端口已被占用。"),
         ServerFault::CertificateExpired => format!("{who}无法连接其他成员：证书已过期。"),
@@ -41,6 +49,8 @@ pub const fn advice(fault: &ServerFault) -> &'static str {
         ServerFault::IdUnlisted { .. } => "修正 myid 文件，或把该 ID 加入服务器列表；它可能来自以前成员的卷。",
         ServerFault::IdTaken => "在 myid 文件中为每个服务器设置各自的 ID。",
         ServerFault::IdOfAnother { .. } => "对照服务器列表检查 myid 文件；其中两个可能互换了。",
+        ServerFault::CannotListen { .. } => "检查服务器列表中它的名称是否解析到其 Pod，以及端口是否空闲。",
+        ServerFault::TransactionTooLarge { .. } => "在所有成员上把 -Djute.maxbuffer 调到该大小以上。请保留卷：数据完好。",
         ServerFault::ConfigInvalid => "在 Pod 的日志中查看原因，并修正 zoo.cfg。",
         ServerFault::AdminPortTaken => "换用另一个 admin.serverPort。",
         ServerFault::CertificateExpired => "更新证书。",

@@ -4,7 +4,7 @@ use app::model::{Member, MemberState, MyId, ServerFault, Timestamp, finding::Fin
 
 use crate::{
     live::projection::Sight,
-    observed::{LastWords, ObservedEnsemble, Unreached},
+    observed::{LastWords, ObservedEnsemble, ObservedMember, Unreached},
 };
 
 /// Names follow their pods within this time, in milliseconds.
@@ -52,7 +52,7 @@ fn fault(observed: &ObservedEnsemble, sights: &[Sight<'_>], sight: &Sight<'_>, n
         return None;
     }
     let own = own_fault(sight).filter(|fault| !fault.may_pass() || is_long_out(member, now));
-    own.map(|fault| with_volume(fault, member)).or_else(|| unreached(observed, sights, since_out(sight)?))
+    own.map(|fault| with_volume(with_owner(fault, observed, member), member)).or_else(|| unreached(observed, sights, since_out(sight)?))
 }
 
 /// What it said before it went out explains nothing of now.
@@ -69,9 +69,22 @@ fn by_code(member: &Member) -> Option<ServerFault> {
     match member.facts.as_ref()?.exit_code? {
         3 => Some(ServerFault::DataForbidden),
         4 => Some(ServerFault::AdminPortTaken),
-        14 => Some(ServerFault::IdOfAnother { address: None }),
+        14 => Some(ServerFault::CannotListen { address: None }),
         _ => None,
     }
+}
+
+/// IDs are swapped only if the address that a member can't listen on is another member's.
+fn with_owner(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) -> ServerFault {
+    let ServerFault::CannotListen { address: Some(address) } = &fault else { return fault };
+    let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
+    let name = host.split('.').next().unwrap_or_default();
+    let has_address = |other: &ObservedMember| {
+        let ip = other.facts.as_ref().and_then(|facts| facts.ip.as_deref());
+        other.names.host == name || other.names.services.iter().any(|service| service == name) || ip == Some(host)
+    };
+    let is_anothers = observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
+    if is_anothers { ServerFault::IdOfAnother { address: Some(address.clone()) } } else { fault }
 }
 
 fn with_volume(fault: ServerFault, member: &Member) -> ServerFault {

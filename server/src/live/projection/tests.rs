@@ -474,6 +474,12 @@ fn a_name_that_does_not_lead_to_a_running_member_is_named_after_a_minute() {
     assert!(blamed(read_early).is_empty(), "no name resolves in a pod's first seconds");
     let cannot_listen = LastWords { fault: Some(ServerFault::IdOfAnother { address: None }), unreached: vec![] };
     assert_eq!(blamed(unresolved(long.clone()).logged(1, cannot_listen)), [1]);
+    let listening_on = |host: &str| {
+        let words = LastWords { fault: Some(ServerFault::CannotListen { address: Some(format!("{host}:3888")) }), unreached: vec![] };
+        long.clone().logged(1, words).status().findings.remove(0)
+    };
+    assert!(matches!(listening_on("orders-0.nodes"), Finding::Faulty { fault: ServerFault::CannotListen { .. }, .. }));
+    assert!(matches!(listening_on("orders-1.nodes"), Finding::Faulty { fault: ServerFault::IdOfAnother { .. }, .. }));
     let old = long.clone().logged(3, looks_for(2, "orders-1.nodes", Some("10.0.0.9"))).status().findings;
     let (host, address) = ("orders-1.nodes".into(), "10.0.0.9".into());
     assert_eq!(old[0], faulty(&[3], ServerFault::AddressOutdated { myid: 2, host, address }));
