@@ -2,6 +2,7 @@
 //! Only what is known is taken from it: the rest may hold anything.
 
 mod entries;
+mod json;
 mod known;
 mod secrets;
 
@@ -10,9 +11,9 @@ use app::model::ServerFault;
 pub use self::{
     entries::Entries,
     known::{is_of_probe, known},
+    secrets::{MASK, masked},
 };
 use crate::observed::{LastWords, Unreached};
-pub use secrets::{MASK, masked};
 
 /// What explains the failure, wherever it stands.
 const CAUSES: [(&str, ServerFault); 11] = [
@@ -39,6 +40,7 @@ const LONGEST_ADDRESS: usize = 300;
 
 /// Reads the last lines of a log, the newest of each kind.
 pub fn read(log: &str) -> LastWords {
+    let log = &json::flatten(log);
     let known = |table: &[(&str, ServerFault)]| {
         let of = |line: &str| table.iter().find(|(words, _)| line.contains(words)).map(|(_, fault)| fault.clone());
         log.lines().rev().find_map(of)

@@ -9,7 +9,10 @@ use app::model::{
 use regex::Regex;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
-use super::secrets::{MASK, masked};
+use super::{
+    json,
+    secrets::{MASK, masked},
+};
 
 /// A longer entry goes on as another one, and so does a line that comes so much later.
 const LONGEST: usize = 8_000;
@@ -38,8 +41,16 @@ impl Entries {
     pub fn push(&mut self, line: &str) -> Option<LogEntry> {
         let (at, text) = line.split_once(' ')?;
         let at_ns = i64::try_from(OffsetDateTime::parse(at, &Rfc3339).ok()?.unix_timestamp_nanos()).ok()?;
-        let text = self.shown(text);
-        let mut level = level(&text);
+        let (mut level, text) = match json::parse(text) {
+            Some((level, text)) => {
+                let lines: Vec<String> = text.lines().map(|line| self.shown(line)).collect();
+                (level.or(Some(LogLevel::Info)), lines.join("\n"))
+            }
+            None => {
+                let shown = self.shown(text);
+                (json::level_of_fragment(text).or_else(|| level(&shown)), shown)
+            }
+        };
         if let Some(open) = &mut self.open
             && level.is_none()
             && is_of_trace(&text)
@@ -74,7 +85,7 @@ impl Entries {
     }
 }
 
-fn level(text: &str) -> Option<LogLevel> {
+pub(super) fn level(text: &str) -> Option<LogLevel> {
     let words = text.split(|c: char| !c.is_ascii_alphabetic() && c != '_').filter(|word| !word.is_empty());
     words.take(HEAD).find_map(|word| match word {
         "TRACE" | "DEBUG" => Some(LogLevel::Debug),
@@ -123,6 +134,22 @@ mod tests {
         assert_eq!(levels, ["warn", "error", "debug", "info"]);
         let key = read("-----BEGIN PRIVATE KEY-----\nMIIEvQ\n-----END PRIVATE KEY-----\nafter");
         assert_eq!([&key[1].text, &key[3].text], [MASK, "after"]);
+    }
+
+    #[test]
+    fn json_lines_are_read_by_their_fields() {
+        let words = "one two three four five six seven eight nine ten eleven twelve";
+        let log = [
+            format!(
+                r#"{{"@timestamp":"2026","message":"{words} INFO","level":"ERROR","stack_trace":"a.IOException: No space left on device\n\tat b"}}"#
+            ),
+            r#"{"msg":"password=hunter2","severity":"warning"}"#.to_owned(),
+            format!(r#"{{"message":"{words}","level":"WARN","stack_trace":"cut …"#),
+        ];
+        let entries = read(&log.join("\n"));
+        assert_eq!(entries.iter().map(|entry| entry.level.key()).collect::<Vec<_>>(), ["error", "warn", "warn"]);
+        assert_eq!(entries[0].text, format!("{words} INFO\na.IOException: No space left on device\n\tat b"));
+        assert_eq!(entries[1].text, "password=[masked]");
     }
 
     #[test]
