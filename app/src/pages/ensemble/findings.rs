@@ -96,7 +96,7 @@ fn row(
     let way_out = match finding {
         _ if repairs => Some((routes::repair(name), (words().plan.title_of)(ActionKind::Repair))),
         Finding::MemberDown { myid, .. } if offered.replace => Some((routes::replace(name, Some(*myid)), words().replace.offer)),
-        Finding::Faulty { members, fault } if offered.replace && fault.is_of_data() => {
+        Finding::Faulty { members, fault } if offered.replace && fault.is_cured_by_replacing() => {
             Some((routes::replace(name, members.first().copied()), words().replace.offer))
         }
         Finding::HeapCrowded { .. } | Finding::Faulty { fault: ServerFault::HeapExhausted, .. } if offered.pods => {

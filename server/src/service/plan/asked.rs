@@ -10,7 +10,7 @@ use app::{
         plan::{
             Intent,
             repair::{self, Before},
-            replace::Remains,
+            replace::{self, PlannedClaim, Remains},
         },
         setting::{SettingChange, SettingsHome, SettingsObject},
     },
@@ -97,8 +97,14 @@ impl Services {
             Some(volume) => told(name, cluster.claim_uid(&name.namespace, &volume.claim).await)?.flatten(),
             None => None,
         };
+        let log_claim = match replace::log_claim(member) {
+            Some(claim) => {
+                told(name, cluster.claim_uid(&name.namespace, claim).await)?.flatten().map(|uid| PlannedClaim { name: claim.clone(), uid })
+            }
+            None => None,
+        };
         let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-        Ok(Remains { claim_uid, node_is_lost: node.is_some_and(|node| cluster.node_is_lost(node) == Some(true)) })
+        Ok(Remains { claim_uid, log_claim, node_is_lost: node.is_some_and(|node| cluster.node_is_lost(node) == Some(true)) })
     }
 }
 

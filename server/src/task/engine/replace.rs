@@ -62,10 +62,13 @@ fn uid_of(look: &Look, myid: MyId) -> Option<String> {
 }
 
 async fn claim_is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
-    let Some(claim) = &lost.claim else { return Ok(false) };
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    let uid = run.answered(|| cluster.claim_uid(&namespace, &claim.name)).await?;
-    Ok(uid.as_deref() == Some(claim.uid.as_str()))
+    for claim in lost.claims() {
+        if run.answered(|| cluster.claim_uid(&namespace, &claim.name)).await?.as_ref() == Some(&claim.uid) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Members of our own bundle with an empty volume join the others only where it is noted that these have served; a leader with a quorum serves now.
@@ -80,7 +83,7 @@ pub(super) async fn fill_the_empty(run: &mut Run<'_>) -> Result<(), Halt> {
 
 async fn take_away(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
-    if let Some(claim) = &lost.claim {
+    for claim in lost.claims() {
         run.answered(|| cluster.delete_claim(&namespace, &claim.name, &claim.uid)).await?;
     }
     let Some(uid) = &lost.uid else { return Ok(()) };
@@ -95,7 +98,8 @@ async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
         let has_claim = claim_is_there(run, lost).await?;
         let left = run.look().await?.is_none_or(|look| lost.uid.is_some() && uid_of(&look, lost.myid) == lost.uid);
         let now = run.services.clock.now();
-        let claim = lost.claim.as_ref().map(|claim| check(Condition::VolumeGone, !has_claim, claim.name.clone(), now));
+        let names = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
+        let claim = names.map(|names| check(Condition::VolumeGone, !has_claim, names, now));
         run.keep([check(Condition::PodGone, !left, lost.pod.clone(), now)].into_iter().chain(claim).collect()).await?;
         if !left && !has_claim {
             return Ok(());

@@ -4,10 +4,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::{DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step, Untried, guards, rehearsal::Rehearsal, restart::BACK_S};
-use crate::model::{MemberState, MyId, Quorum, driver::Layout, member::Member};
+use crate::model::{MemberState, MyId, Quorum, driver::Layout, finding::Finding, member::Member, storage::Place};
 
 /// What Kubernetes says of a claim whose volume is there no more.
 const LOST: &str = "Lost";
+/// How charts begin the names of claims for the transaction log.
+const LOG_TEMPLATES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
 
 /// A member that is to be replaced, as it was planned: nothing that comes after it is touched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,8 +21,29 @@ pub struct LostMember {
     pub uid: Option<String>,
     /// Its claim, where there is one.
     pub claim: Option<PlannedClaim>,
+    /// The claim of its transaction log, if that is another one. A server refuses a log without its snapshots, so both go.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub log_claim: Option<PlannedClaim>,
     /// The node of its pod, where that is gone or out of reach.
     pub node: Option<String>,
+}
+
+impl LostMember {
+    /// Returns the claims that are deleted.
+    pub fn claims(&self) -> impl Iterator<Item = &PlannedClaim> {
+        self.claim.iter().chain(&self.log_claim)
+    }
+}
+
+/// Returns the member's second claim that holds snapshots or the transaction log.
+///
+/// A member that never ran may not tell where these lie. Then the usual names decide.
+pub fn log_claim(member: &Member) -> Option<&String> {
+    let storage = &member.storage;
+    let is_unknown = [&storage.data, &storage.log].contains(&&Place::Unknown);
+    let is_named_so = |claim: &&String| claim.strip_suffix(member.pod.as_str()).is_some_and(|template| LOG_TEMPLATES.contains(&template));
+    let is_in_use = |claim: &&String| storage.staying().chain(storage.leaving()).any(|used| used == *claim);
+    storage.beside.iter().find(is_in_use).or_else(|| storage.beside.iter().find(is_named_so).filter(|_| is_unknown))
 }
 
 /// A claim that is to be deleted, as it was planned.
@@ -35,6 +58,8 @@ pub struct PlannedClaim {
 pub struct Remains {
     /// The uid of its claim.
     pub claim_uid: Option<String>,
+    /// The claim that `log_claim` names.
+    pub log_claim: Option<PlannedClaim>,
     /// Whether its node is gone or out of reach.
     pub node_is_lost: bool,
 }
@@ -50,10 +75,12 @@ pub fn plan(s: &Situation<'_>, myid: MyId, remains: &Remains) -> Plan {
             pod: member.pod.clone(),
             uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
             claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
+            log_claim: remains.log_claim.clone(),
             node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| remains.node_is_lost),
         };
         guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
-        guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: lost.claim.as_ref().map(|claim| claim.name.clone()) }));
+        let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
+        guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));
         rehearse(&mut thought, s, lost);
     }
     Plan::new(s, Intent::Replace { myid }, guards, thought.end())
@@ -68,8 +95,12 @@ pub fn obstacle(s: &Situation<'_>, myid: MyId) -> Option<GuardFact> {
 pub fn candidate(s: &Situation<'_>) -> Option<MyId> {
     let tried = |member: &Member| s.served.is_by_untried_template(&s.status.members, member);
     let odd = s.status.odd_one();
+    let has_bad_volume = |member: &Member| {
+        let is_cured = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_cured_by_replacing() && members.contains(&member.myid));
+        has_lost_volume(member) || s.status.findings.iter().any(is_cured)
+    };
     let is_lost =
-        |member: &&Member| member.state == MemberState::Down && !tried(member) || has_lost_volume(member) || odd == Some(member.myid);
+        |member: &&Member| member.state == MemberState::Down && !tried(member) || has_bad_volume(member) || odd == Some(member.myid);
     s.status
         .members
         .iter()
@@ -139,12 +170,12 @@ fn others_hold(s: &Situation<'_>, myid: MyId) -> Guard {
 fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, lost: LostMember) {
     let namespace = &s.status.name.namespace;
     let gone = |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), vec![DiffLine::Removed(format!("uid: {uid}"))]);
-    let claim = lost.claim.as_ref().map(|claim| gone("PersistentVolumeClaim", &claim.name, &claim.uid));
+    let claims = lost.claims().map(|claim| gone("PersistentVolumeClaim", &claim.name, &claim.uid));
     let pod = lost.uid.as_ref().map(|uid| gone("Pod", &lost.pod, uid));
     thought.quiet(Step::CheckAgain, 1);
     let vote_s = if s.status.driver.members_take_their_vote() { BACK_S } else { 0 };
     thought.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, 2 * BACK_S + vote_s + s.pace.steady_s);
-    for (object, lines) in claim.into_iter().chain(pod) {
+    for (object, lines) in claims.chain(pod) {
         thought.writes(object, lines);
     }
     thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);

@@ -28,7 +28,7 @@ impl Example {
 
     /// A member whose claim and pod are still there.
     pub fn replace(&self, myid: MyId) -> Plan {
-        replace::plan(&self.situation(), myid, &Remains { claim_uid: Some("claim".into()), node_is_lost: false })
+        replace::plan(&self.situation(), myid, &Remains { claim_uid: Some("claim".into()), ..Remains::default() })
     }
 
     pub fn scale(&self, to: u16) -> Plan {

@@ -99,3 +99,18 @@ fn an_operators_ensemble_and_others_statefulsets_are_served_alike() {
 fn the_member_that_is_replaced_is_not_missed_when_the_guards_are_looked_at_again() {
     assert_eq!(super::super::restart::first(&ensemble(3).down(2).replace(2)), Some(2));
 }
+
+#[test]
+fn claim_of_the_transaction_log_goes_with_the_data() {
+    let mut member = ensemble(3).status.members.remove(0);
+    let claim = |template: &str| format!("{template}-{}", member.pod);
+    let (backups, txn_log) = (claim("backup-data"), claim("datalogdir"));
+    member.storage.beside = vec![backups, txn_log.clone()];
+    member.storage.log = Place::Claim { claim: txn_log.clone(), deleting: false };
+    assert_eq!(log_claim(&member), Some(&txn_log));
+    member.storage.log = Place::Unknown;
+    assert_eq!(log_claim(&member), Some(&txn_log));
+    member.storage.data = Place::Outside;
+    member.storage.log = Place::Outside;
+    assert_eq!(log_claim(&member), None);
+}
