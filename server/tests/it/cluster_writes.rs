@@ -2,14 +2,23 @@
 
 use app::model::EnsembleName;
 use k8s_openapi::api::core::v1::Namespace;
-use kube::{Api, api::DeleteParams};
+use kube::{
+    Api,
+    api::{DeleteParams, PostParams},
+};
+use serde_json::json;
 use server::{
     clock::Clock,
-    cluster::{Deleted, WriteError},
+    cluster::{Deleted, Evicted, WriteError},
     config::Route,
 };
 
-use crate::support::kube::{Site, spec};
+use crate::support::{
+    ensemble::{Shape, TestEnsemble},
+    kube::{Site, panel_kubeconfig, spec, watched},
+    operations::until,
+    panel::test_cluster,
+};
 
 #[tokio::test]
 async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
@@ -52,4 +61,20 @@ async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
     assert_eq!(cluster.delete_pod(&site.namespace, &pod, &uid, true).await.unwrap(), Deleted::Marked);
     assert_eq!(site.seen("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted");
     site.remove().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn eviction_spares_a_pod_with_another_uid() {
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { budget: true, ..Shape::default() }).await;
+    let (cluster, _watch) = watched(panel_kubeconfig(), Route::Auto, Some(&ensemble.namespace)).await;
+    // No budget holds a pending pod back, so only the precondition can.
+    let pod =
+        json!({"metadata": {"name": "waiting"}, "spec": {"nodeSelector": {"no": "node"}, "containers": [{"name": "a", "image": "a"}]}});
+    let uid = ensemble.pods().create(&PostParams::default(), &serde_json::from_value(pod).unwrap()).await.unwrap().metadata.uid.unwrap();
+    until("the ensemble is seen", 60, async || !cluster.observe(&ensemble.namespace, "zk", Clock.now()).is_empty()).await;
+
+    let evict = async |uid| cluster.evict_pod(&ensemble.namespace, "zk", "waiting", uid).await.unwrap();
+    assert_eq!(evict("00000000-0000-0000-0000-000000000000").await, Evicted::Gone(Deleted::Another));
+    assert!(ensemble.pods().get("waiting").await.unwrap().metadata.deletion_timestamp.is_none());
+    assert_eq!(evict(&uid).await, Evicted::Gone(Deleted::Marked));
 }

@@ -4,9 +4,10 @@
 use k8s_openapi::api::{core::v1::Pod, policy::v1::PodDisruptionBudget};
 use kube::{
     Api,
-    api::{DeleteParams, EvictParams, Preconditions},
+    api::{DeleteParams, PostParams, Preconditions},
     core::Status,
 };
+use serde_json::json;
 
 use super::{Deleted, LIMIT, WriteError};
 use crate::cluster::{
@@ -34,9 +35,11 @@ impl Cluster {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
         let delete = DeleteParams { preconditions: Some(preconditions), ..DeleteParams::default() };
-        let params = EvictParams { delete_options: Some(delete), ..EvictParams::default() };
+        // `Api::evict` of kube 5.0 sends the key `delete_options`, which Kubernetes ignores.
+        let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": pod }, "deleteOptions": delete });
+        let params = PostParams::default();
         let object = format!("Pod {pod}");
-        match tokio::time::timeout(LIMIT, pods.evict(pod, &params)).await {
+        match tokio::time::timeout(LIMIT, pods.create_subresource::<_, Status>("eviction", pod, &params, &eviction)).await {
             Ok(Ok(_)) => Ok(Evicted::Gone(Deleted::Marked)),
             Ok(Err(kube::Error::Api(status))) if status.code == 429 => Ok(Evicted::NotNow { message: said(&status) }),
             // A role of an earlier release does not give it, and that may not be known yet.
