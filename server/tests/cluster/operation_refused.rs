@@ -118,3 +118,22 @@ async fn without_postgres_nothing_is_done_and_reads_go_on() {
     succeeded(&ended(services, &id, 240).await);
     assert_eq!(read(services, &id).await.row.state, OperationState::Succeeded);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn abort_ends_a_wait_at_once() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let mut config = config(&database.url(), vec![ensemble.cluster()]);
+    config.operation.watch_s = 500;
+    config.operation.step_timeout_s = 600;
+    let panel = TestPanel::start(config).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    serves(services, &name).await;
+    let plan = planned(services, &name, &Intent::RESTART).await;
+    let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap();
+    until_state(services, &id, 240, |operation| operation.steps.last().is_some_and(|watch| watch.state == StepState::Running)).await;
+
+    services.wish(&admin(), &id, OperationWish::Abort).await.unwrap();
+    let aborted = ended(services, &id, 60).await;
+    assert_eq!(aborted.row.state, OperationState::Aborted, "{}", story(&aborted));
+}

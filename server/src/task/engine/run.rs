@@ -24,6 +24,8 @@ use crate::{
 /// Between two tries to reach Postgres. The heartbeat decides when it has been away for too long.
 pub(super) const RETRY: Duration = Duration::from_secs(1);
 
+const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
+
 /// An operation under way.
 pub(super) struct Run<'a> {
     pub services: &'a Services,
@@ -48,6 +50,8 @@ pub(super) struct Run<'a> {
     pub asked_by: String,
     pub asked_at: Timestamp,
     leaders: Leaders,
+    /// When it last asked whether somebody wants to abort.
+    abort_checked_at: Instant,
 }
 
 impl<'a> Run<'a> {
@@ -72,6 +76,7 @@ impl<'a> Run<'a> {
             notices_after_s: None,
             unplaced_since: None,
             leaders,
+            abort_checked_at: Instant::now(),
             holder,
             id: operation.row.id,
             asked_by: operation.row.asked_by,
@@ -118,6 +123,30 @@ impl<'a> Run<'a> {
             Some(OperationWish::Abort) if may_rest => Err(Halt::Aborted),
             _ => Ok(()),
         }
+    }
+
+    /// Ends a step that only waits for members, if somebody aborted. That leaves the ensemble as the step's timeout would.
+    ///
+    /// A wait for an operator's rollout goes on: the operator would, and the next operation must not begin beside it.
+    pub async fn check_abort(&mut self) -> Result<(), Halt> {
+        let record = &self.progress.steps[self.at];
+        let waits_for_members = matches!(
+            record.step,
+            Step::RestartMember { .. }
+                | Step::ReplaceMember { .. }
+                | Step::StartMember { .. }
+                | Step::StartAll { .. }
+                | Step::AwaitServing { .. }
+                | Step::Watch { .. }
+        );
+        let may_end = waits_for_members && record.state == StepState::Running && self.plan.may_rest_after(self.at);
+        if may_end && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
+            self.abort_checked_at = Instant::now();
+            if self.save().await? == Some(OperationWish::Abort) {
+                return Err(Halt::Aborted);
+            }
+        }
+        Ok(())
     }
 
     async fn step(&mut self) -> Result<(), Halt> {

@@ -17,6 +17,7 @@ impl Run<'_> {
         if let Some(record) = self.progress.steps.get_mut(self.at) {
             match &halt {
                 Halt::Failed(_) => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
+                Halt::Aborted if record.state == StepState::Running => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
                 // It begins again with its look; its evidence so far stays on the page.
                 Halt::Guarded(_) => record.state = StepState::Waiting,
                 _ => {}

@@ -82,6 +82,7 @@ impl Run<'_> {
         if self.stop.is_cancelled() {
             return Err(Halt::Stopping);
         }
+        self.check_abort().await?;
         self.services.present.hurry.ask(&self.name);
         let look = Look::take(self.services, &self.name);
         let is_another = |look: &Look| !self.plan.uid.is_empty() && look.status.uid != self.plan.uid;
