@@ -52,7 +52,7 @@ fn Planned(to: u16) -> impl IntoView {
             action: routes::scale(&plan.ensemble, ""),
             again: routes::scale(&plan.ensemble, &to.to_string()),
             back: routes::ensemble(&plan.ensemble),
-            typed: None,
+            typed: (usize::from(to) < plan.now.voters.len()).then(|| plan.ensemble.name.clone()),
             hidden: vec![("to", to.to_string())],
         };
         view! { <PlanView plan ask returned=returned.get_untracked() reason replan/> }

@@ -88,14 +88,28 @@ pub async fn repair(
     lead(asked, &cx, |kind| routes::repair(&name).with_problem(kind, &form.reason))
 }
 
+/// The confirmation, and the ensemble's name if it shrinks.
+#[derive(Deserialize)]
+pub struct ConfirmScale {
+    #[serde(default)]
+    typed: String,
+    #[serde(flatten)]
+    form: Confirm,
+}
+
 /// Confirms a change of size.
 pub async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
-    Form(form): Form<Confirm>,
+    Form(ConfirmScale { typed, form }): Form<ConfirmScale>,
 ) -> Response {
-    let asked = services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await;
+    let asked = match form.to.trim().parse() {
+        Ok(to) if services.shrinks(&name, to) => {
+            services.request_typed(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
+        }
+        _ => services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await,
+    };
     lead(asked, &cx, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason))
 }
 

@@ -78,6 +78,11 @@ impl Services {
         self.audited(cx, intent.action(), name, reason, asked).await
     }
 
+    /// Whether this size has fewer voters than the ensemble. A size that no ensemble can have is left to the plan.
+    pub fn shrinks(&self, name: &EnsembleName, to: u16) -> bool {
+        SizeFault::of(to).is_none() && self.status_of(name).is_ok_and(|status| to < status.quorum.voters)
+    }
+
     fn to_be_typed(&self, name: &EnsembleName, intent: &Intent) -> String {
         let pod = |myid| {
             let status = self.present.board.find(name)?.status;

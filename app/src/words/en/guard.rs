@@ -43,6 +43,17 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::WritesPause { seconds } => format!("All clients are disconnected for about {seconds} s."),
         GuardFact::SingleMemberAway => "Clients are disconnected while the only member restarts.".into(),
         GuardFact::QuorumStops { pods } => format!("The ensemble stops while {} restarts.", either(pods)),
+        GuardFact::RedundancyFalls { from, to: 0 } => {
+            format!("It survives {} now, and none afterwards.", count(*from, "failure", "failures"))
+        }
+        GuardFact::RedundancyFalls { from, to } => {
+            format!("It survives {} now, and only {to} afterwards.", count(*from, "failure", "failures"))
+        }
+        GuardFact::MemberVolumesDeleted { claims } => {
+            format!("Deletes {}: {}.", count(claims.len() as u64, "volume", "volumes"), claims.join(", "))
+        }
+        GuardFact::FaultOutlivesRestart { members, fault } => super::server_fault::fact(members, fault),
+        GuardFact::TargetSize { to: 1, fault: None } => "1 voter: valid, but without redundancy.".into(),
         GuardFact::TargetSize { to, fault: None } => format!("{}: recommended size.", count(*to, "voter", "voters")),
         GuardFact::TargetSize { to, fault: Some(SizeFault::Same) } => format!("Already at {}.", count(*to, "voter", "voters")),
         GuardFact::TargetSize { to, fault: Some(_) } => format!("{}: not a valid size.", count(*to, "voter", "voters")),
@@ -174,6 +185,12 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::TargetSize { fault: Some(SizeFault::Same), .. } => String::new(),
         GuardFact::TargetSize { fault: Some(fault), .. } => size_fault(*fault).into(),
         GuardFact::EvenOnTheWay { voters } => format!("An even number survives no more losses than {} would.", voters.saturating_sub(1)),
+        GuardFact::RedundancyFalls { to: 0, .. } => "One restart then stops the ensemble, and one lost volume loses its data.".into(),
+        GuardFact::RedundancyFalls { .. } => String::new(),
+        GuardFact::MemberVolumesDeleted { .. } => "The remaining members keep all data.".into(),
+        GuardFact::FaultOutlivesRestart { fault, .. } => {
+            format!("A restart alone doesn't fix this, and the operation would wait in vain. First {}", super::server_fault::advice(fault))
+        }
         GuardFact::StaleVolumes { .. } => "A new member can't start with old data. They are deleted first.".into(),
         GuardFact::ReconfigPossible { possible: false } => {
             "It requires reconfigEnabled, the super-user's Secret, and servers that are not standalone.".into()

@@ -242,7 +242,7 @@ fn step_note(step: &Step) -> String {
         Step::GiveVote { .. } => "One reconfig, once the leader reports them synced.".into(),
         Step::TakeVote { leads: false, .. } => "One reconfig. Votes go before pods.".into(),
         Step::TakeVote { leads: true, .. } => "One reconfig. Another member leads first.".into(),
-        Step::StopMember { .. } => "Decreases spec.replicas by one. Its volume is kept.".into(),
+        Step::StopMember { .. } => "Decreases spec.replicas by one.".into(),
         Step::GrowByOwner { object, .. } => format!("Set in {object}; its operator starts the member and adds its vote."),
         Step::ShrinkByOwner { object, .. } => format!("Set in {object}; the member gives up its vote before it stops."),
         Step::DeleteVolume { .. } => "No member uses it. Its data is deleted.".into(),

@@ -41,6 +41,11 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::WritesPause { seconds } => format!("所有客户端将断开约 {seconds} 秒。"),
         GuardFact::SingleMemberAway => "唯一的成员重启期间，客户端全部断开。".into(),
         GuardFact::QuorumStops { pods } => format!("{} 重启期间，集群停止服务。", pods.join(" 或 ")),
+        GuardFact::RedundancyFalls { from, to: 0 } => format!("现在可容忍 {from} 个成员故障，之后一个也不能容忍。"),
+        GuardFact::RedundancyFalls { from, to } => format!("现在可容忍 {from} 个成员故障，之后只能容忍 {to} 个。"),
+        GuardFact::MemberVolumesDeleted { claims } => format!("将删除 {}：{}。", count(claims.len() as u64, "个卷"), claims.join("、")),
+        GuardFact::FaultOutlivesRestart { members, fault } => super::server_fault::fact(members, fault),
+        GuardFact::TargetSize { to: 1, fault: None } => "1 个投票成员可行，但没有冗余。".into(),
         GuardFact::TargetSize { to, fault: None } => format!("{}是合理的规模。", count(*to, "个投票成员")),
         GuardFact::TargetSize { to, fault: Some(_) } => format!("不能是 {}。", count(*to, "个投票成员")),
         GuardFact::EvenOnTheWay { voters } => format!("中途会短暂有 {voters} 个投票成员。"),
@@ -159,6 +164,12 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::QuorumStops { .. } => "没有它就没有法定人数：在它恢复之前读写都会失败，之后客户端会重新连接。".into(),
         GuardFact::TargetSize { fault: Some(fault), .. } => size_fault(*fault).into(),
         GuardFact::EvenOnTheWay { voters } => format!("偶数能承受的故障并不比 {} 个多。", voters.saturating_sub(1)),
+        GuardFact::RedundancyFalls { to: 0, .. } => "届时一次重启就会使集群停止，丢失一个卷就会丢失数据。".into(),
+        GuardFact::RedundancyFalls { .. } => String::new(),
+        GuardFact::MemberVolumesDeleted { .. } => "其余成员保有全部数据。".into(),
+        GuardFact::FaultOutlivesRestart { fault, .. } => {
+            format!("仅靠重启无法解决，操作会白白等待。请先{}", super::server_fault::advice(fault))
+        }
         GuardFact::StaleVolumes { .. } => "成员使用旧数据会启动失败。有一个步骤会先删除它们。".into(),
         GuardFact::ReconfigPossible { possible: false } => "需要 reconfigEnabled、超级用户的 Secret，以及参与选举的成员。".into(),
         GuardFact::DryRun { refused: Some(said) } => format!("原文：“{said}”"),

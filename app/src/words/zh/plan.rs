@@ -222,7 +222,7 @@ fn step_note(step: &Step) -> String {
         Step::GiveVote { .. } => "Leader 认为它们都已同步后，执行一次 reconfig。".into(),
         Step::TakeVote { leads: false, .. } => "执行一次 reconfig。先去掉投票权，再去掉 Pod。".into(),
         Step::TakeVote { leads: true, .. } => "执行一次 reconfig。先由另一个成员担任 Leader。".into(),
-        Step::StopMember { .. } => "spec.replicas 减一。它的卷被保留。".into(),
+        Step::StopMember { .. } => "spec.replicas 减一。".into(),
         Step::GrowByOwner { object, .. } => format!("写入 {object}；其 Operator 启动成员并给予投票权。"),
         Step::ShrinkByOwner { object, .. } => format!("写入 {object}；成员先放弃投票权，再停止。"),
         Step::DeleteVolume { .. } => "没有成员使用它。其上的数据也会消失。".into(),

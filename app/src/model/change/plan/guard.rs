@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{NoTrigger, Untried, copies::Copies, scale::StaticList, upgrade::VersionChange};
 use crate::model::{
-    MyId, OperationId, Permission, access::Verb, create::Volumes, driver::DriverKind, finding::DownCause, node::NodeFit,
+    MyId, OperationId, Permission, ServerFault, access::Verb, create::Volumes, driver::DriverKind, finding::DownCause, node::NodeFit,
     owner_trouble::OwnerTrouble, setting::SettingKey, size::SizeFault,
 };
 
@@ -82,6 +82,12 @@ pub enum GuardFact {
     VolumesTakenOver { claims: Vec<String>, known: bool },
     /// Volumes of earlier members lie where new ones will be made.
     StaleVolumes { claims: Vec<String> },
+    /// The ensemble survives fewer failures afterwards.
+    RedundancyFalls { from: u16, to: u16 },
+    /// The volumes of members that leave are deleted.
+    MemberVolumesDeleted { claims: Vec<String> },
+    /// These members have a fault that a restart alone doesn't end.
+    FaultOutlivesRestart { members: Vec<MyId>, fault: ServerFault },
     /// The members allow `reconfig` and the super-user's secret is there.
     ReconfigPossible { possible: bool },
     /// Kubernetes accepted the writes as a dry run, or its own sentence why not.

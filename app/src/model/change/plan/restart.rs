@@ -15,6 +15,7 @@ use super::{
 use crate::model::{
     MyId,
     driver::Layout,
+    finding::Finding,
     member::{Member, MemberState},
     owner_trouble::OwnerTrouble,
 };
@@ -42,7 +43,24 @@ fn by_panel(s: &Situation<'_>) -> Plan {
     guards.extend(copies::guards(s, Ending::InTurn));
     guards.extend(writes_pause(s));
     guards.extend(update_strategy(s));
-    Plan::new(s, Intent::RESTART, guards, rehearse(s).end())
+    let faults = lasting_faults(s);
+    let mut rehearsed = rehearse(s).end();
+    if !faults.is_empty() {
+        rehearsed.after = s.status.strip.clone();
+    }
+    guards.extend(faults);
+    Plan::new(s, Intent::RESTART, guards, rehearsed)
+}
+
+/// These only warn, because the cause may have been removed, so that only the restart is missing.
+fn lasting_faults(s: &Situation<'_>) -> Vec<Guard> {
+    let warning = |finding: &Finding| match finding {
+        Finding::Faulty { members, fault } if !fault.may_pass() => {
+            Some(Guard::warns(GuardFact::FaultOutlivesRestart { members: members.clone(), fault: fault.clone() }))
+        }
+        _ => None,
+    };
+    s.status.findings.iter().filter_map(warning).collect()
 }
 
 /// What stands in its way, where this panel does it.

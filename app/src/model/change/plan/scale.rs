@@ -48,7 +48,8 @@ pub fn plan(s: &Situation<'_>, to: u16) -> Plan {
         thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
     }
     let rehearsed = thought.end();
-    guards.extend(on_the_way(s, &rehearsed.steps, to));
+    guards.extend(on_the_way(s, &rehearsed.steps));
+    guards.extend(losses(s, &rehearsed.steps, to));
     Plan::new(s, Intent::Scale { to }, guards, rehearsed)
 }
 
@@ -107,7 +108,7 @@ fn is_settled_at(s: &Situation<'_>, to: u16) -> bool {
 }
 
 /// Even numbers of voters on the way, which an operator passes, and a leader that loses its vote.
-fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
+fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
     let mut even: Vec<u16> = steps.iter().map(|planned| planned.during.voters.len() as u16).filter(|voters| voters % 2 == 0).collect();
     even.sort_unstable();
     even.dedup();
@@ -116,8 +117,23 @@ fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<G
     if steps.iter().any(|planned| matches!(planned.step, Step::TakeVote { leads: true, .. })) {
         guards.push(Guard::warns(GuardFact::WritesPause { seconds: HANDOVER_S }));
     }
-    if to == 1 && steps.len() > 1 {
-        guards.push(Guard::warns(GuardFact::SingleMemberAway));
+    guards
+}
+
+/// What a smaller ensemble loses.
+fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
+    let survives = |voters: u16| voters.saturating_sub(1) / 2;
+    let (before, after) = (survives(s.voters().count() as u16), survives(to));
+    let mut guards = Vec::new();
+    if after < before && steps.len() > 1 {
+        guards.push(Guard::warns(GuardFact::RedundancyFalls { from: before, to: after }));
+    }
+    // Volumes that go before any member does are stale ones, which have their own warning.
+    let later = steps.iter().skip_while(|planned| !matches!(planned.step, Step::StopMember { .. } | Step::ShrinkByOwner { .. }));
+    let claims: Vec<String> =
+        later.filter_map(|planned| if let Step::DeleteVolume { claim } = &planned.step { Some(claim.clone()) } else { None }).collect();
+    if !claims.is_empty() {
+        guards.push(Guard::warns(GuardFact::MemberVolumesDeleted { claims }));
     }
     guards
 }

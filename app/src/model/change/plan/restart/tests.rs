@@ -232,3 +232,13 @@ fn a_release_that_loses_writes_when_members_restart_is_told_before_they_do() {
     assert!(!told(&runs(1, "3.7.2").restart()), "nobody syncs with anybody");
     assert!(!told(&runs(3, "3.7.0").restart()), "what is known against it is another thing");
 }
+
+#[test]
+fn plan_warns_of_a_fault_that_outlives_the_restart_and_promises_no_cure() {
+    let mut example = ensemble(3).not_serving(3);
+    let fault = crate::model::ServerFault::DiskFull { volumes: vec![] };
+    example.status.findings.insert(0, Finding::Faulty { members: vec![3], fault: fault.clone() });
+    let plan = example.restart();
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::FaultOutlivesRestart { members: vec![3], fault })));
+    assert_eq!(plan.after, plan.now);
+}

@@ -31,7 +31,8 @@ fn shrinking_all_votes_go_in_one_commit_before_any_pod_and_the_pod_before_the_vo
     let plan = ensemble(3).scale(1);
     let steps = ["check", "take 3+2", "stop 3", "delete data-orders-2", "stop 2", "delete data-orders-1", "watch"];
     assert_eq!(words(&plan), steps);
-    assert_eq!(warned(&plan), [&GuardFact::SingleMemberAway]);
+    let claims = vec!["data-orders-2".into(), "data-orders-1".into()];
+    assert_eq!(warned(&plan), [&GuardFact::RedundancyFalls { from: 1, to: 0 }, &GuardFact::MemberVolumesDeleted { claims }]);
 }
 
 #[test]
