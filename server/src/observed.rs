@@ -210,6 +210,10 @@ pub struct ProbeMemory {
     pub mute_since: Option<Timestamp>,
     /// Whether its client port answers nothing but TLS; `None` until it was tried.
     pub tls_only: Option<bool>,
+    /// Where it takes clients by TLS, if the ensemble's client port is closed.
+    pub tls_port: Option<u16>,
+    /// When a poll over TLS last failed, and why.
+    pub tls_failure: Option<(Timestamp, String)>,
     /// Where its zxid stood lately, oldest first: lag is judged against where the leader stood some seconds before, never against one moment.
     pub trail: Vec<(Timestamp, Zxid)>,
     /// When the newest answer of a serving member was asked for, by the clock that nobody sets.

@@ -35,7 +35,9 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     for cluster in services.clusters.iter() {
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
     }
+    let of_certificates = services.clone();
     let prober = probe::Prober {
+        certificates: Arc::new(move |name| of_certificates.certificates_for_polls(name)),
         present: services.present.clone(),
         open: probe::open::through(services.clusters.clone()),
         config: services.config.probe.clone(),

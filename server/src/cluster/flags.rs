@@ -12,6 +12,7 @@ pub const LINES: &str = "ZOO_CFG_EXTRA";
 
 /// Keys of `zoo.cfg`, which are also properties of the JVM.
 pub const SKIP_ACL: &str = "skipACL";
+pub const SECURE_PORT: &str = "secureClientPort";
 const COPIES: [&str; 2] = ["admin.snapshot.enabled", "admin.restore.enabled"];
 
 /// Whether the variable holds such words.
@@ -34,7 +35,7 @@ pub fn heap(word: &str) -> Option<&str> {
 pub fn setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
-    (key == SKIP_ACL || COPIES.contains(&key)).then_some((key, value))
+    (key == SKIP_ACL || key == SECURE_PORT || COPIES.contains(&key)).then_some((key, value))
 }
 
 /// Whether both commands by which the AdminServer copies and replaces the whole database are switched off.

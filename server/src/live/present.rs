@@ -22,6 +22,8 @@ use known::Ensembles;
 /// So long an answer on the client port stands for that port, and so long a silent AdminServer is left alone.
 const PLAINLY_MS: i64 = 30_000;
 const ADMIN_AGAIN_MS: i64 = 60_000;
+/// How long TLS isn't tried again after it failed.
+const TLS_AGAIN_MS: i64 = 30_000;
 /// So long a port that will speak may take before its first word.
 const MUTE_MS: i64 = 10_000;
 /// So long an ensemble is healthy before it counts as calm.
@@ -147,6 +149,39 @@ impl Present {
     /// Whether the client port of the pod with that uid answers nothing but TLS, as was tried.
     pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
         self.remembers(name, pod, uid, |memory| memory.tls_only == Some(true))
+    }
+
+    /// Returns the port that a pod takes clients at by TLS, if that isn't the ensemble's client port.
+    pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> Option<u16> {
+        let mut port = None;
+        self.remembers(name, pod, uid, |memory| {
+            port = memory.tls_port;
+            true
+        });
+        port
+    }
+
+    /// Returns why TLS failed a moment ago with a pod that has never answered there. Each failed handshake leaves a stack trace in its log.
+    pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> Option<String> {
+        let mut cause = None;
+        self.remembers(name, pod, uid, |memory| {
+            let recent = memory.tls_failure.as_ref().filter(|(at, _)| at.plus_ms(TLS_AGAIN_MS) > now && memory.plainly.is_none());
+            cause = recent.map(|(_, cause)| cause.clone());
+            true
+        });
+        cause
+    }
+
+    /// Whether a pod has never answered at the client port, and has no known port for TLS either.
+    pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
+        !self.remembers(name, pod, uid, |memory| {
+            memory.tls_only == Some(true) || memory.plainly.is_some() || memory.not_serving_at.is_some()
+        })
+    }
+
+    /// Whether the pod's AdminServer failed to answer a moment ago.
+    pub fn is_admin_silent(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+        self.remembers(name, pod, uid, |memory| memory.admin_silent.is_some_and(|at| at.plus_ms(ADMIN_AGAIN_MS) > now))
     }
 
     /// Whether the AdminServer may answer for the client port: that one served a moment ago, or up to `longer` before, and the AdminServer is not known to be

@@ -89,7 +89,7 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         whole.spare_volumes.extend(part.spare_volumes.iter().cloned());
         whole.shared_services.extend(part.shared_services.iter().cloned());
         whole.events.extend(part.events.iter().cloned());
-        whole.startup = whole.startup.with(part.startup);
+        whole.startup = whole.startup.with(part.startup.clone());
         whole.replicas = whole.replicas.saturating_add(part.replicas);
         whole.updated_replicas = whole.updated_replicas.saturating_add(part.updated_replicas);
         whole.outdated = whole.outdated.saturating_add(part.outdated);

@@ -3,7 +3,7 @@
 use app::model::finding::SkippedBy;
 
 /// Nothing is said of what is not known.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Startup {
     /// The heap of a server in MiB; of several the smallest.
     pub heap_mb: Option<u32>,
@@ -13,6 +13,8 @@ pub struct Startup {
     pub copies_open: bool,
     /// Their port for clients with TLS, where they have another without.
     pub secure_port: Option<u16>,
+    /// Ports that may take clients by TLS if the usual one is closed, the likeliest first.
+    pub tls_candidates: Vec<u16>,
 }
 
 impl Startup {
@@ -23,6 +25,7 @@ impl Startup {
             acls_skipped: self.acls_skipped.or(other.acls_skipped),
             copies_open: self.copies_open || other.copies_open,
             secure_port: self.secure_port.or(other.secure_port),
+            tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }
 }

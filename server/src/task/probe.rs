@@ -24,7 +24,7 @@ use tracing::warn;
 use crate::{clock::Clock, config::ProbeConfig, live::Present, metrics::Metrics};
 use delay::Delays;
 use kept::Room;
-use open::Open;
+use open::{Certificates, Open};
 use turns::Turns;
 use visit::{Report, Visit};
 
@@ -37,6 +37,8 @@ pub struct Prober {
     pub present: Arc<Present>,
     /// The way to a member.
     pub open: Open,
+    /// For members that speak only TLS.
+    pub certificates: Certificates,
     /// How often, and how many at once.
     pub config: ProbeConfig,
     /// Time.

@@ -85,7 +85,9 @@ async fn visit(services: &Services, name: &EnsembleName, member: &Member, asked:
     let is_overdue = found.certificate.is_some_and(|one| one.is_overdue(before));
     let is_tls_only = services.present.is_tls_only(name, &member.pod, &facts.uid);
     // An operator that replaces pods for their certificates sees to them itself.
-    let port = observed.startup.secure_port.or(is_tls_only.then_some(observed.client_port)).filter(|_| facts.replaced_at.is_none());
+    let found_port = services.present.tls_port(name, &member.pod, &facts.uid);
+    let port =
+        found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port)).filter(|_| facts.replaced_at.is_none());
     if (found.certificate.is_none() || is_overdue || for_certificate.elapsed() > CERTIFICATE_AGAIN)
         && let Some(stream) = open(port).await
     {

@@ -1,13 +1,18 @@
-//! Whether a port answers TLS: a member that lets in nobody without it says nothing to a four letter word, not even no. Nothing is agreed on and nobody
-//! is believed; the first byte of the answer to a greeting is all that counts.
+//! Client ports that speak TLS. Such a port says nothing to a plain four letter word, so the first byte of its answer to a greeting tells it apart.
 
-use std::{sync::Arc, time::Duration};
+use std::{io, net::Ipv4Addr, sync::Arc, time::Duration};
 
-use rustls::{ClientConfig, ClientConnection, RootCertStore};
+use rustls::{
+    ClientConfig, ClientConnection, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
+    client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
+    crypto::ring,
+    pki_types::{CertificateDer, ServerName, UnixTime},
+};
 use tokio::{
     io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt},
     time::timeout,
 };
+use tokio_rustls::{TlsConnector, client::TlsStream};
 
 /// Records of TLS: an alert, and a part of the handshake.
 const RECORDS: [u8; 2] = [21, 22];
@@ -21,6 +26,53 @@ pub async fn answers(mut stream: impl AsyncRead + AsyncWrite + Unpin, limit: Dur
         stream.read_u8().await.ok()
     };
     timeout(limit, asked).await.ok().map(|first| first.is_some_and(|first| RECORDS.contains(&first)))
+}
+
+/// Begins TLS for four letter words, with stored certificates if there are any.
+///
+/// Without them any server is believed, as at a plain port: a poll sends no secret.
+pub async fn connect<S: AsyncRead + AsyncWrite + Unpin>(stream: S, stored: Option<Arc<ClientConfig>>) -> io::Result<TlsStream<S>> {
+    let anonymous = || ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(AnyServer)).with_no_client_auth();
+    let connector = TlsConnector::from(stored.unwrap_or_else(|| Arc::new(anonymous())));
+    connector.connect(ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()), stream).await
+}
+
+#[derive(Debug)]
+struct AnyServer;
+
+impl ServerCertVerifier for AnyServer {
+    fn verify_server_cert(
+        &self,
+        _: &CertificateDer<'_>,
+        _: &[CertificateDer<'_>],
+        _: &ServerName<'_>,
+        _: &[u8],
+        _: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        _: &[u8],
+        _: &CertificateDer<'_>,
+        _: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        Ok(HandshakeSignatureValid::assertion())
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        _: &[u8],
+        _: &CertificateDer<'_>,
+        _: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        Ok(HandshakeSignatureValid::assertion())
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        ring::default_provider().signature_verification_algorithms.supported_schemes()
+    }
 }
 
 fn greeting() -> Option<Vec<u8>> {
@@ -39,7 +91,7 @@ mod tests {
 
     #[tokio::test]
     async fn only_a_record_of_tls_says_that_a_port_speaks_it() {
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        let _ = ring::default_provider().install_default();
         for (answer, speaks) in [(&[21, 3, 3][..], true), (&[22, 3, 3], true), (b"This ZooKeeper", false), (&[], false)] {
             let (ours, mut theirs) = duplex(4096);
             let server = tokio::spawn(async move {

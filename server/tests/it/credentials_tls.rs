@@ -7,7 +7,7 @@ use crate::support::{
     authority::Authority,
     ensemble::{Shape, TestEnsemble},
     members::connector,
-    operations::serves,
+    operations::{serves, until},
     panel::{TestPanel, config, test_cluster},
     people::{Program, program},
     postgres::TestDatabase,
@@ -78,4 +78,26 @@ async fn a_certificate_opens_by_the_port_with_tls_what_an_acl_closes_at_the_one_
     assert_eq!(read().await, (403, Value::Null));
     add(&admin, &(authority.issue("panel") + &authority.certificate)).await;
     assert_eq!(read().await, (200, json!("a secret plan")));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ensemble_with_only_tls_on_any_port_is_unknown_until_it_can_be_polled() {
+    let (database, authority) = (TestDatabase::new().await, Authority::new());
+    let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
+    let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();
+    let shape = Shape { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..Shape::default() };
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &shape).await;
+    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    panel.sign_in().await;
+    let admin = program(&panel, "admin", "*").await;
+    let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
+
+    until("the missing certificate is reported", 180, async || {
+        let ensemble = admin.get(&address).await.1;
+        ensemble["health"] == "unknown" && ensemble.to_string().contains("Polling over TLS fails")
+    })
+    .await;
+    add(&admin, &(authority.issue("panel") + &authority.certificate)).await;
+    serves(&panel.panel.services, &ensemble.name()).await;
+    assert_eq!(admin.get(&format!("{address}/znode?path=/")).await.0, 200);
 }

@@ -63,7 +63,14 @@ impl Wired {
             concurrency: 8,
             ..ProbeConfig::default()
         };
-        let prober = Prober { present: present.clone(), open: plainly(), config, clock: Clock, metrics: Default::default() };
+        let prober = Prober {
+            present: present.clone(),
+            open: plainly(),
+            certificates: Arc::new(|_| None),
+            config,
+            clock: Clock,
+            metrics: Default::default(),
+        };
         let stop = CancellationToken::new();
         tokio::spawn(prober.run(stop.clone()));
         Self { wires: wires.into_iter().map(Some).collect(), admins, servers, present, name, _stop: stop.drop_guard() }

@@ -44,6 +44,8 @@ pub struct Shape {
     pub max_buffer: Option<u32>,
     /// The port for clients with TLS; where that is 2181, there is none without.
     pub secure_port: Option<u16>,
+    /// Whether `secure_port` is the only port for clients, under a name that says nothing.
+    pub has_no_plain_port: bool,
     /// More files beside `zoo.cfg`.
     pub files: Vec<(&'static str, String)>,
     /// Whether a disruption budget lets one pod go at a time.
@@ -95,6 +97,7 @@ impl TestEnsemble {
         let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": NAME});
         let meta = |name: &str| json!({"name": name, "labels": labels});
         let settings = zoo_cfg(members, shape.secure_port) + shape.zoo_cfg;
+        let settings = if shape.has_no_plain_port { settings.replace(";2181", "").replace("clientPort=2181\n", "") } else { settings };
         let mut files = json!({"zoo.cfg": settings, "start.sh": START, "jaas.conf": shape.jaas});
         for (name, text) in &shape.files {
             files[name] = json!(text);
@@ -114,8 +117,9 @@ impl TestEnsemble {
         pod["terminationGracePeriodSeconds"] = json!(shape.ends_after_s + 10);
         pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").extend(loopback::data_mount(&self.namespace));
         if let Some(port) = shape.secure_port.filter(|port| *port != CLIENT_PORT) {
-            let port = json!({"name": "secure-client", "containerPort": port});
-            pod["containers"][0]["ports"].as_array_mut().expect("ports").push(port);
+            let ports = pod["containers"][0]["ports"].as_array_mut().expect("ports");
+            ports.retain(|port| !shape.has_no_plain_port || port["containerPort"] != CLIENT_PORT);
+            ports.push(json!({"name": if shape.has_no_plain_port { "apps" } else { "secure-client" }, "containerPort": port}));
         }
         if !shape.jaas.is_empty() {
             let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});

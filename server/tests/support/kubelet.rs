@@ -185,7 +185,9 @@ async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
         }
     };
     report(false).await;
-    while TcpStream::connect((address, 2181)).await.is_err() {
+    let declared = || container.ports.iter().flatten().filter_map(|port| u16::try_from(port.container_port).ok());
+    let client_port = declared().find(|port| ![2888, 3888].contains(port)).filter(|_| declared().all(|port| port != 2181)).unwrap_or(2181);
+    while TcpStream::connect((address, client_port)).await.is_err() {
         sleep(Duration::from_millis(100)).await;
     }
     report(true).await;

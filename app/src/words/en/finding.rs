@@ -127,7 +127,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         }
         Finding::TlsOnly { members } => {
             let speak = if members.len() == 1 { "accepts" } else { "accept" };
-            format!("{} {speak} only TLS on the client port, and the AdminServer does not respond.", ones(members))
+            format!("{} {speak} only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.", ones(members))
         }
         Finding::RunElsewhere { members, hosts, led } => {
             let hosts = if hosts.is_empty() { String::new() } else { format!(" ({})", list(hosts)) };
@@ -273,7 +273,9 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::RunElsewhere { .. } => "check them where they run.",
         Finding::ListsDiffer { .. } => "give every member the same server list, then restart those with the old one.",
         Finding::ListOfAnother { .. } => "correct the server list of these members.",
-        Finding::TlsOnly { .. } => "open the AdminServer's port to Menagerie, or check the members manually.",
+        Finding::TlsOnly { .. } => {
+            "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie."
+        }
         Finding::MemberDown { cause: DownCause::Crashing { .. }, .. } => "check the pod's log; don't restart other voters.",
         Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => "free up resources for the pod, or release its volume.",
         Finding::MemberDown { .. } => "bring the pod back with its volume.",

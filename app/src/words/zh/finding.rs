@@ -124,7 +124,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::LooksForOthers { myid, object } => {
             format!("成员 {myid} 在运行并寻找其他投票成员：它的配置中的服务器多于 {object} 的副本数。")
         }
-        Finding::TlsOnly { members } => format!("{}的客户端端口只接受 TLS，AdminServer 也没有应答。", ones(members)),
+        Finding::TlsOnly { members } => format!("{}的客户端端口只接受 TLS；通过 TLS 轮询失败，AdminServer 也没有应答。", ones(members)),
         Finding::RunElsewhere { members, hosts, led } => {
             let hosts = if hosts.is_empty() { String::new() } else { format!("（{}）", list(hosts)) };
             let led = if *led { "Leader 报告它们已同步" } else { "状态未知" };
@@ -239,7 +239,7 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::RunElsewhere { .. } => "请在它们的运行环境中检查。",
         Finding::ListsDiffer { .. } => "让所有成员使用同一份服务器列表，再重启使用旧列表的成员。",
         Finding::ListOfAnother { .. } => "修正这些成员的服务器列表。",
-        Finding::TlsOnly { .. } => "让 Menagerie 能访问 AdminServer 的端口，或手动查看这些成员。",
+        Finding::TlsOnly { .. } => "添加带客户端证书的 TLS 凭据并允许 srvr，或让 Menagerie 能访问 AdminServer 的端口。",
         Finding::MemberDown { cause: DownCause::Crashing { .. }, .. } => "查看该 Pod 的日志；不要动其他投票成员。",
         Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => "为该 Pod 腾出资源，或释放它的卷。",
         Finding::MemberDown { .. } => "让该 Pod 带着自己的卷恢复。",

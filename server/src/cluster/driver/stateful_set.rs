@@ -39,6 +39,8 @@ const CLIENT_NAMES: [&str; 6] = ["client", "clients", "tcp-client", "zk-client",
 const SECURE_NAMES: [&str; 6] = ["secure-client", "client-secure", "client-tls", "tls-client", "client-ssl", "zk-secure"];
 /// Ports that charts and operators take for clients with TLS.
 const SECURE_PORTS: [u16; 4] = [2281, 2282, 2182, 3181];
+/// Parts of the names of ports that take no clients, but may speak TLS.
+const OTHER_PORT_WORDS: [&str; 10] = ["quorum", "elect", "leader", "follower", "peer", "server", "admin", "metric", "prom", "jmx"];
 const ADMIN_NAMES: [&str; 4] = ["admin", "adminserver", "tcp-admin", "admin-server"];
 const DEFAULT_CLIENT_PORT: u16 = 2181;
 /// Within so many seconds a member that was restarted is in the quorum again, where its image is present (measured: 3 to 9 s).
@@ -277,6 +279,22 @@ fn secure_port(container: &Container) -> Option<u16> {
     let by_number = || SECURE_PORTS.into_iter().find(|number| has(Some(container), *number));
     let found = named(Some(container), &SECURE_NAMES).or_else(by_number);
     found.filter(|found| *found != client_port(Some(container)))
+}
+
+/// Returns the ports that may take clients by TLS. Without a declared port for plain clients, any but the known others may.
+fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
+    let is_other = |name: &str| OTHER_PORT_WORDS.iter().any(|word| name.contains(word));
+    let declared = ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
+    let guessed = declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
+    let client = client_port(Some(container));
+    let mut candidates = Vec::new();
+    for port in configured.into_iter().chain(secure_port(container)).chain(guessed.filter(|_| !has(Some(container), client))) {
+        let is_taken = [client, 2888, 3888].contains(&port) || admin_port(Some(container)) == Some(port);
+        if !is_taken && !candidates.contains(&port) {
+            candidates.push(port);
+        }
+    }
+    candidates
 }
 
 pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {

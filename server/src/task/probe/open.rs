@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
+use app::model::EnsembleName;
 use futures::{FutureExt, future::BoxFuture};
+use rustls::ClientConfig;
 
 use crate::{
     cluster::{Clusters, DoorError, MemberStream, Place},
@@ -14,6 +16,9 @@ pub type Stream = Box<dyn MemberStream>;
 
 /// Opens a stream to a place in the named cluster.
 pub type Open = Arc<dyn Fn(String, Place) -> BoxFuture<'static, Result<Stream, DoorError>> + Send + Sync>;
+
+/// Returns the stored TLS certificates for an ensemble.
+pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> + Send + Sync>;
 
 /// By the clusters' own ways.
 pub fn through(clusters: Clusters) -> Open {

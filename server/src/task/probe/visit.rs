@@ -19,6 +19,7 @@ use super::{
 use crate::{
     cluster::{DoorError, Place},
     observed::Mode,
+    zk::tls,
 };
 
 /// Of so many polls one goes to the client port, also when they are put off.
@@ -90,13 +91,27 @@ impl Visit {
 impl<'a> Visiting<'a> {
     /// A connection to the client port, for one question.
     async fn open_client_port(&mut self) -> Result<Metered<'a, Stream>, DoorError> {
-        let stream = self.open(self.visit.place.port).await?;
+        let Visit { name, place, uid, .. } = &self.visit;
+        if let Some(cause) = self.recent_tls_failure() {
+            return Err(DoorError::NoWay(cause));
+        }
+        let port = self.prober.present.tls_port(name, &place.pod, uid).unwrap_or(place.port);
+        let mut stream = self.open(port).await?;
+        if self.is_tls_only() {
+            let handshake = timeout(self.limit, tls::connect(stream, (self.prober.certificates)(&self.visit.name))).await;
+            let secured = handshake.map_err(|_| DoorError::Silent)?;
+            stream = Box::new(secured.map_err(|error| DoorError::NoWay(format!("its client port speaks only TLS: {error}")))?);
+        }
         Ok(self.meter.on(stream))
     }
 
     async fn open(&mut self, port: u16) -> Result<Stream, DoorError> {
         let place = Place { port, ..self.visit.place.clone() };
         timeout(self.limit, (self.prober.open)(self.visit.name.cluster.clone(), place)).await.unwrap_or(Err(DoorError::Silent))
+    }
+
+    fn recent_tls_failure(&self) -> Option<String> {
+        self.prober.present.recent_tls_failure(&self.visit.name, &self.visit.place.pod, &self.visit.uid, self.prober.clock.now())
     }
 
     fn is_tls_only(&self) -> bool {

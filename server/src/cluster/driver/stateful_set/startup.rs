@@ -3,7 +3,7 @@
 
 use app::model::{driver::DriverKind, finding::SkippedBy};
 
-use super::{Container, GatheredSet, directories, layout::variable, secure_port, server};
+use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, tls_candidates};
 use crate::{
     cluster::{
         custom::HEAP,
@@ -36,6 +36,7 @@ fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Star
     let mut told: Vec<(String, String)> =
         flags.chain(lines).flat_map(str::split_whitespace).filter_map(flags::setting).map(owned).collect();
     told.extend(operator.map(added).unwrap_or_default());
+    let configured_port = told.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
     let is_seen = is_plain(container) && (by_image || operator.is_some_and(|operator| is_upstream(gathered, operator)));
     Startup {
         heap_mb: heap_mb(container).filter(|_| is_plain(container)),
@@ -45,6 +46,7 @@ fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Star
         },
         copies_open: is_seen && !flags::are_copies_off(told.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
         secure_port: secure_port(container),
+        tls_candidates: tls_candidates(container, configured_port),
     }
 }
 

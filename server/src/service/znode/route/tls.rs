@@ -1,10 +1,13 @@
 //! Whether there is a way in by TLS, and by which port: the only one where members take no client without, or the one beside it for whoever has a certificate
 //! to show.
 
+use std::sync::Arc;
+
 use app::model::{
     EnsembleName, Member,
     access::{Scheme, TlsFault},
 };
+use rustls::ClientConfig;
 use secrecy::ExposeSecret;
 
 use crate::{
@@ -46,14 +49,26 @@ impl Services {
     pub(super) fn by_tls(&self, name: &EnsembleName, own: &[&Sealed]) -> ByTls {
         let Some(observed) = self.present.observed(name) else { return ByTls::default() };
         let row = self.present.board.find(name);
-        let is_only = row.is_some_and(|row| row.status.members.iter().any(|member| self.is_tls_only(name, member)));
+        let members = || row.iter().flat_map(|row| &row.status.members);
+        let is_only = members().any(|member| self.is_tls_only(name, member));
+        let found_port = members().find_map(|member| self.present.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
         let sealed = own.iter().find(|sealed| sealed.credential.scheme == Scheme::Tls);
         let certificates = sealed.and_then(|sealed| self.credentials.password(sealed));
         let certificates = certificates.and_then(|text| Certificates::read(text.expose_secret()).ok());
         let beside = observed.startup.secure_port.filter(|_| certificates.as_ref().is_some_and(|certificates| certificates.signs_in));
-        let port = if is_only { Some(observed.client_port) } else { beside };
+        let port = if is_only { Some(found_port.unwrap_or(observed.client_port)) } else { beside };
         let has_passwords = own.iter().any(|sealed| sealed.credential.scheme != Scheme::Tls);
         ByTls { is_only, has_passwords, way: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))) }
+    }
+
+    /// Returns the narrowest stored certificates for an ensemble. A poll reads no znode, so it doesn't matter whom they are for.
+    pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
+        let known = self.credentials.known();
+        let is_meant = |sealed: &&Sealed| {
+            sealed.credential.scheme == Scheme::Tls && sealed.credential.scope.covers(name) && self.is_confirmed(sealed, name)
+        };
+        let text = self.credentials.password(known.iter().rfind(is_meant)?)?;
+        Certificates::read(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 
     /// Whether a member takes nobody without TLS, as was tried.

@@ -11,6 +11,17 @@ use crate::{cluster::MemberStream, zk::admin_server::AdminError};
 type Question<T> = for<'a> fn(&'a mut dyn MemberStream, Duration) -> BoxFuture<'a, Result<T, AdminError>>;
 
 impl Visiting<'_> {
+    pub(super) fn is_admin_silent(&self) -> bool {
+        self.prober.present.is_admin_silent(&self.visit.name, &self.visit.place.pod, &self.visit.uid, self.prober.clock.now())
+    }
+
+    pub(super) fn note_admin_silent(&self) {
+        self.prober.present.note(&self.visit.name, &self.visit.place.pod, |memory| {
+            memory.belong_to(&self.visit.uid);
+            memory.admin_silent = Some(self.prober.clock.now());
+        });
+    }
+
     /// Only a connection whose answer was read whole is kept. One that the server has closed meanwhile says nothing about the server.
     pub(super) async fn ask_admin<T>(&mut self, ask: Question<T>) -> Option<T> {
         if let Some(mut kept) = self.visit.kept.take() {

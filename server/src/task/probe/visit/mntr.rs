@@ -37,12 +37,10 @@ impl Visiting<'_> {
     }
 
     async fn ask_mntr(&mut self) -> Option<(Mntr, Source)> {
-        let only_there = self.is_tls_only();
-        if only_there || self.is_quiet() {
-            let told = self.ask_monitor().await;
-            if told.is_some() || only_there {
-                return told;
-            }
+        if ((self.is_tls_only() && !self.is_admin_silent()) || self.is_quiet())
+            && let Some(told) = self.ask_monitor().await
+        {
+            return Some(told);
         }
         let stream = self.open_client_port().await.ok()?;
         match four_letter::mntr(stream, self.limit).await {

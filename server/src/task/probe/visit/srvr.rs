@@ -21,7 +21,10 @@ impl Visiting<'_> {
     /// A calm ensemble is judged once an interval, when its leader answers. Whatever is news is judged at once.
     pub(super) async fn learn_srvr(&mut self) -> Option<Mode> {
         let (prober, asked_at) = (self.prober, Instant::now());
-        let (answer, from) = self.ask_srvr().await;
+        let (mut answer, mut from) = self.ask_srvr().await;
+        if matches!(answer, Answer::Refused) && Box::pin(self.find_tls_port()).await {
+            (answer, from) = Box::pin(self.ask_srvr()).await;
+        }
         prober.metrics.probe("srvr", matches!(answer, Answer::Serving { .. } | Answer::NotServing), asked_at.elapsed());
         let mode = if let Answer::Serving { mode, .. } = &answer { Some(*mode) } else { None };
         let patience_ms = PATIENCE * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / PATIENCE);
@@ -44,10 +47,8 @@ impl Visiting<'_> {
     }
 
     async fn ask_srvr(&mut self) -> (Answer, Source) {
-        // The AdminServer tells the same without TLS, unless it is closed, too.
         if self.is_tls_only() {
-            let told = self.ask_stats().await;
-            return (told.unwrap_or_else(|| Answer::NoWay("its client port speaks only TLS".into())), Source::AdminServer);
+            return Box::pin(self.ask_by_tls()).await;
         }
         if let Some(answer) = self.ask_quietly().await {
             return (answer, Source::AdminServer);
@@ -64,6 +65,57 @@ impl Visiting<'_> {
         (told.unwrap_or_else(|error| error.answer()), Source::Srvr)
     }
 
+    /// The AdminServer tells the same without a handshake, unless it is closed. What fails in TLS says nothing about the member.
+    async fn ask_by_tls(&mut self) -> (Answer, Source) {
+        if !self.is_admin_silent() {
+            match self.ask_stats().await {
+                Some(answer) => return (answer, Source::AdminServer),
+                None => self.note_admin_silent(),
+            }
+        }
+        let answer = match self.open_client_port().await {
+            Ok(stream) => four_letter::srvr(stream, self.limit)
+                .await
+                .unwrap_or_else(|error| Answer::NoWay(format!("its client port speaks only TLS: {error}"))),
+            Err(error) => open::answer(error),
+        };
+        if let Answer::NoWay(cause) = &answer
+            && self.recent_tls_failure().is_none()
+        {
+            let failure = (self.prober.clock.now(), cause.clone());
+            self.prober.present.note(&self.visit.name, &self.visit.place.pod, |memory| memory.tls_failure = Some(failure));
+        }
+        if matches!(answer, Answer::NoWay(_)) && self.visit.admin_port.is_some() {
+            // It may only have been starting, and is the one way left.
+            if let Some(answer) = self.ask_stats().await {
+                return (answer, Source::AdminServer);
+            }
+        }
+        (answer, Source::Srvr)
+    }
+
+    /// Looks for a port with TLS, because the client port refuses and has never answered. Returns whether it found one.
+    async fn find_tls_port(&mut self) -> bool {
+        let present = &self.prober.present;
+        let Some(observed) = present.observed(&self.visit.name) else { return false };
+        if !present.has_no_known_port(&self.visit.name, &self.visit.place.pod, &self.visit.uid) {
+            return false;
+        }
+        for &port in &observed.startup.tls_candidates {
+            let Ok(stream) = self.open(port).await else { continue };
+            // A server that was starting may have opened both ports by now.
+            if tls::answers(self.meter.on(stream), self.limit).await == Some(true) && self.open(self.visit.place.port).await.is_err() {
+                present.note(&self.visit.name, &self.visit.place.pod, |memory| {
+                    memory.belong_to(&self.visit.uid);
+                    memory.tls_only = Some(true);
+                    memory.tls_port = Some(port);
+                });
+                return true;
+            }
+        }
+        false
+    }
+
     /// Only that a member serves; anything else the client port shall say itself.
     async fn ask_quietly(&mut self) -> Option<Answer> {
         if !self.is_quiet() {
@@ -71,10 +123,7 @@ impl Visiting<'_> {
         }
         let answer = self.ask_stats().await;
         if answer.is_none() {
-            self.prober.present.note(&self.visit.name, &self.visit.place.pod, |memory| {
-                memory.belong_to(&self.visit.uid);
-                memory.admin_silent = Some(self.prober.clock.now());
-            });
+            self.note_admin_silent();
         }
         answer.filter(|answer| matches!(answer, Answer::Serving { .. }))
     }
