@@ -1,6 +1,6 @@
 //! How the servers of an ensemble are started, as far as their objects say.
 
-use app::model::finding::SkippedBy;
+use app::model::{MyId, finding::SkippedBy};
 
 /// Nothing is said of what is not known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,6 +15,8 @@ pub struct Startup {
     pub secure_port: Option<u16>,
     /// Ports that may take clients by TLS if the usual one is closed, the likeliest first.
     pub tls_candidates: Vec<u16>,
+    /// The voters that a variable lists, if all of them are pods of its one StatefulSet.
+    pub listed_voters: Vec<MyId>,
 }
 
 impl Startup {
@@ -25,6 +27,7 @@ impl Startup {
             acls_skipped: self.acls_skipped.or(other.acls_skipped),
             copies_open: self.copies_open || other.copies_open,
             secure_port: self.secure_port.or(other.secure_port),
+            listed_voters: Vec::new(),
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }

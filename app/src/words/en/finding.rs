@@ -285,7 +285,7 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::MemberLags { .. } => "check its node's disk and network.",
         Finding::NotInVotingView { .. } => "scale to the target size.",
         Finding::LeaderUnseen => "check the other voters where they run; don't change anything here.",
-        Finding::VotersUnwanted { .. } => "scale it back to the configured number.",
+        Finding::VotersUnwanted { .. } => "set the replicas back to the configured number.",
         Finding::NoLeader => "wait a few seconds, then bring lost voters back.",
         Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",

@@ -6,6 +6,7 @@ mod beside;
 mod directories;
 mod layout;
 mod members;
+mod server_list;
 mod startup;
 mod stopped;
 mod storage;

@@ -19,7 +19,7 @@ pub fn named(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, led
         !wanted
             && member.state == MemberState::Down
             && member.facts.is_none()
-            && told.host(member.myid).is_some_and(|host| is_pod_of(set, host))
+            && told.host(member.myid).map_or_else(|| observed.startup.listed_voters.contains(&member.myid), |host| is_pod_of(set, host))
     };
     if observed.replicas == 0 || !voters.clone().any(|sight| is_unwanted(&sight)) {
         return found;

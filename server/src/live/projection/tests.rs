@@ -531,3 +531,11 @@ fn members_that_count_different_numbers_of_voters_are_named_once_that_lasts() {
     assert_eq!(later.findings, [Finding::ListsDiffer { counts: vec![(3, vec![1, 2]), (5, vec![3])] }]);
     assert_eq!(later.health, Health::Degraded);
 }
+
+#[test]
+fn voters_listed_in_a_variable_count_if_the_stateful_set_was_scaled_down_unseen() {
+    let startup = crate::observed::Startup { listed_voters: vec![1, 2, 3, 4, 5], ..Default::default() };
+    let status = ensemble("orders").voters(2).voting_view(&[]).started(startup).not_serving(1).not_serving(2).status();
+    assert_eq!(status.quorum.voters, 5);
+    assert!(matches!(status.findings[0], Finding::VotersUnwanted { voters: 5, wanted: 2, .. }), "{:?}", status.findings);
+}

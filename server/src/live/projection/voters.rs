@@ -82,9 +82,20 @@ fn counted(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Vec<MyId> {
             ids.extend(unseen.take(size.saturating_sub(ids.len())));
             ids
         }
+        // It was scaled down before anybody could be asked.
+        None if is_scaled_below_list(observed) && !sights.iter().any(|sight| sight.member.state.serves()) => {
+            observed.startup.listed_voters.clone()
+        }
         // Of an ensemble that is stopped all are meant to come back.
         None => participants.filter(|member| member.wanted || observed.replicas == 0).map(|member| member.myid).collect(),
     }
+}
+
+/// IDs that don't follow the ordinals can't be matched with pods.
+fn is_scaled_below_list(observed: &ObservedEnsemble) -> bool {
+    let listed = &observed.startup.listed_voters;
+    let participants = || observed.members.iter().filter(|member| member.wanted && member.peer_type == PeerType::Participant);
+    observed.replicas > 0 && listed.len() > participants().count() && participants().all(|member| listed.contains(&member.myid))
 }
 
 /// `quorum_size` is the number of voters in the running configuration (3.6 on): the leader's word, else that of whoever answered last.

@@ -3,7 +3,7 @@
 
 use app::model::{driver::DriverKind, finding::SkippedBy};
 
-use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, tls_candidates};
+use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, server_list, tls_candidates};
 use crate::{
     cluster::{
         custom::HEAP,
@@ -46,6 +46,7 @@ fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Star
         },
         copies_open: is_seen && !flags::are_copies_off(told.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
         secure_port: secure_port(container),
+        listed_voters: server_list::voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
     }
 }
