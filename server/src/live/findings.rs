@@ -42,6 +42,7 @@ pub(super) fn of(
     found.extend(of_template(observed));
     found.extend(of_settings(observed));
     found.extend(made::of(observed, sights, leader, now));
+    found.extend(risks::of_memory(observed, sights, now));
     found.extend(forecasts::of(sights, now));
     found.extend(risks::of(observed, sights, told, leader));
     causes::name(observed, sights, leader.is_some(), now, &mut found);

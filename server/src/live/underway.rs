@@ -51,7 +51,8 @@ pub(super) fn of(
         return (operation.state == OperationState::Running && (in_turn || done.is_of_all())).then_some(done);
     }
     // Who has served has a committed configuration.
-    if told.config.is_none() && observed.created_at.is_some_and(|at| lately(at, COMES_UP_MS)) {
+    let was_killed = status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
+    if !was_killed && told.config.is_none() && observed.created_at.is_some_and(|at| lately(at, COMES_UP_MS)) {
         return Some(Underway::Creating);
     }
     (observed.rolling_out && in_turn && lately(status.since, COMES_UP_MS)).then_some(Underway::Restarting)

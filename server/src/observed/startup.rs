@@ -7,6 +7,8 @@ use app::model::{MyId, finding::SkippedBy};
 pub struct Startup {
     /// The heap of a server in MiB; of several the smallest.
     pub heap_mb: Option<u32>,
+    /// The heap and the memory limit in MiB, of a container whose heap is at least its limit.
+    pub heap_above_limit: Option<(u32, u32)>,
     /// Who has them check no ACL, where they are known not to.
     pub acls_skipped: Option<SkippedBy>,
     /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
@@ -24,6 +26,7 @@ impl Startup {
     pub fn with(self, other: Self) -> Self {
         Self {
             heap_mb: self.heap_mb.into_iter().chain(other.heap_mb).min(),
+            heap_above_limit: self.heap_above_limit.or(other.heap_above_limit),
             acls_skipped: self.acls_skipped.or(other.acls_skipped),
             copies_open: self.copies_open || other.copies_open,
             secure_port: self.secure_port.or(other.secure_port),

@@ -75,6 +75,10 @@ pub enum Finding {
     ReleaseEnded { version: String },
     /// The data takes more than a third of the heap, both in MiB: all members hold the same, and fail alike.
     HeapCrowded { data_mb: u32, heap_mb: u32 },
+    /// The heap may grow to the container's memory limit, or beyond it. Both are in MiB.
+    HeapAboveLimit { heap_mb: u32, limit_mb: u32 },
+    /// The kernel killed a member's container within the last day, for exceeding its memory limit.
+    OomKilled { pod: String, at: Timestamp },
     /// So much of the epoch's transactions is used, in percent: with the last one the leader resigns.
     EpochEnds { percent: u8 },
     /// At the last day's growth a member's volume is full within days; both in MB.
@@ -203,6 +207,8 @@ impl Finding {
             | Finding::ReleaseFlawed { .. }
             | Finding::ReleaseEnded { .. }
             | Finding::HeapCrowded { .. }
+            | Finding::HeapAboveLimit { .. }
+            | Finding::OomKilled { .. }
             | Finding::EpochEnds { .. }
             | Finding::VolumeFills { .. }
             | Finding::ConnectionsNearLimit { .. }

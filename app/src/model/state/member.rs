@@ -182,6 +182,9 @@ pub struct PodFacts {
     /// The code with which the server ended last, where it does not run or has not become ready since.
     #[serde(default)]
     pub exit_code: Option<i32>,
+    /// When the server's container was OOMKilled, if that is how it ended last.
+    #[serde(default)]
+    pub oom_killed_at: Option<Timestamp>,
     /// Container restarts of this pod.
     pub restarts: u32,
     /// The node it runs on.

@@ -99,7 +99,12 @@ fn row(
         Finding::Faulty { members, fault } if offered.replace && fault.is_cured_by_replacing() => {
             Some((routes::replace(name, members.first().copied()), words().replace.offer))
         }
-        Finding::HeapCrowded { .. } | Finding::Faulty { fault: ServerFault::HeapExhausted, .. } if offered.pods => {
+        Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::Faulty { fault: ServerFault::HeapExhausted, .. }
+            if offered.pods =>
+        {
             Some((routes::pod_template(name), (words().plan.title_of)(ActionKind::PodTemplate)))
         }
         Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } | Finding::EpochEnds { .. } => {

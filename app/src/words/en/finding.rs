@@ -82,6 +82,8 @@ fn kind(word: &str) -> &'static str {
         "data_in_pods" => "Data in pods",
         "release_flawed" => "Release with known bugs",
         "release_unsupported" => "Unsupported release",
+        "heap_above_limit" => "Heap above the memory limit",
+        "oom_killed" => "OOMKilled",
         "heap_fills" => "Heap too small for the data",
         "epoch_ends" => "Transaction IDs run out",
         "volume_fills" => "Volume fills up",
@@ -169,6 +171,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::ReleaseFlawed { version } => release::flaw(version),
         Finding::ReleaseEnded { version } => release::ended(version),
         Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
         | Finding::EpochEnds { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
@@ -292,6 +296,8 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",
         Finding::MixedVersions { .. } => "finish the upgrade.",
         Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
         | Finding::EpochEnds { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }

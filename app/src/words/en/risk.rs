@@ -11,6 +11,10 @@ pub fn fact(finding: &Finding) -> String {
         Finding::HeapCrowded { data_mb, heap_mb } => {
             format!("Data uses {data_mb} MiB of each member's {heap_mb} MiB heap, not counting object overhead.")
         }
+        Finding::HeapAboveLimit { heap_mb, limit_mb } => format!(
+            "The heap may grow to {heap_mb} MiB in a container limited to {limit_mb} MiB, so the kernel will kill members as they fill it."
+        ),
+        Finding::OomKilled { pod, at } => format!("{pod} was OOMKilled at {}: it exceeded its memory limit.", at.exact()),
         Finding::EpochEnds { percent } => format!(
             "{percent}% of this epoch's transaction IDs are used. At 100% the leader steps down, and clients are disconnected during the election."
         ),
@@ -41,6 +45,7 @@ pub const fn advice(finding: &Finding) -> &'static str {
         Finding::HeapCrowded { .. } => {
             "raise the heap to more than three times the data. All members hold the same data, so they run out of memory together."
         }
+        Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => "raise the memory limit, or lower the heap to three quarters of it.",
         Finding::EpochEnds { .. } => "restart the leader off-peak; the election starts a new epoch.",
         Finding::VolumeFills { .. } => "expand the volume, or turn on autopurge to remove old snapshots and logs.",
         Finding::ConnectionsNearLimit { .. } => {

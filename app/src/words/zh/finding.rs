@@ -82,6 +82,8 @@ fn kind(word: &str) -> &'static str {
         "data_in_pods" => "数据保存在 Pod 中",
         "release_flawed" => "版本有已知缺陷",
         "release_unsupported" => "版本已停止维护",
+        "heap_above_limit" => "堆内存超过内存限制",
+        "oom_killed" => "因内存不足被终止",
         "heap_fills" => "堆内存相对数据过小",
         "epoch_ends" => "事务 ID 即将用尽",
         "volume_fills" => "存储卷即将写满",
@@ -160,6 +162,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::ReleaseFlawed { version } => release::flaw(version),
         Finding::ReleaseEnded { version } => release::ended(version),
         Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
         | Finding::EpochEnds { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }
@@ -256,6 +260,8 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::SingleMember | Finding::EvenVoters { .. } => "调整为奇数个投票成员，至少 3 个。",
         Finding::MixedVersions { .. } => "完成升级。",
         Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
         | Finding::EpochEnds { .. }
         | Finding::VolumeFills { .. }
         | Finding::ConnectionsNearLimit { .. }

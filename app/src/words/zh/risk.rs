@@ -11,6 +11,10 @@ pub fn fact(finding: &Finding) -> String {
         Finding::HeapCrowded { data_mb, heap_mb } => {
             format!("每个成员的堆内存为 {heap_mb} MiB，仅数据就占 {data_mb} MiB，对象开销还未计入。")
         }
+        Finding::HeapAboveLimit { heap_mb, limit_mb } => {
+            format!("堆内存可增长到 {heap_mb} MiB，而容器的限制为 {limit_mb} MiB，成员用满后会被内核终止。")
+        }
+        Finding::OomKilled { pod, at } => format!("{pod} 于 {} 因超过内存限制而被终止（OOMKilled）。", at.exact()),
         Finding::EpochEnds { percent } => {
             format!("当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，期间客户端会断开。")
         }
@@ -37,6 +41,7 @@ pub fn fact(finding: &Finding) -> String {
 pub const fn advice(finding: &Finding) -> &'static str {
     match finding {
         Finding::HeapCrowded { .. } => "把堆内存调到数据量的三倍以上。所有成员的数据相同，内存会同时耗尽。",
+        Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => "调高内存限制，或把堆内存降到限制的四分之三。",
         Finding::EpochEnds { .. } => "在业务低峰期重启 Leader；选举后会进入新的 epoch。",
         Finding::VolumeFills { .. } => "扩容存储卷，或开启 autopurge 清理旧的快照和日志。",
         Finding::ConnectionsNearLimit { .. } => "在“客户端”页找到该地址；修复泄漏连接的客户端，或调大 maxClientCnxns。",

@@ -33,6 +33,7 @@ pub fn facts(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFac
         reason,
         message: message.flatten(),
         exit_code: server.filter(|_| !ready).and_then(exit_code),
+        oom_killed_at: server.and_then(oom_killed_at),
         restarts: containers.iter().map(|c| u32::try_from(c.restart_count).unwrap_or_default()).sum(),
         node: pod.spec.node_name.clone(),
         ip: status.pod_ip.clone().filter(|ip| !ip.is_empty()),
@@ -91,6 +92,12 @@ fn last_end(container: &ContainerStatus) -> Option<&ContainerStateTerminated> {
 fn exit_code(container: &ContainerStatus) -> Option<i32> {
     let ended = container.state.as_ref().and_then(|state| state.terminated.as_ref());
     ended.or_else(|| last_end(container)).map(|end| end.exit_code)
+}
+
+fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
+    let end = container.state.as_ref().and_then(|state| state.terminated.as_ref()).or_else(|| last_end(container))?;
+    let at = end.finished_at.as_ref().filter(|_| end.reason.as_deref() == Some("OOMKilled"))?;
+    Some(Timestamp::from_ms(at.0.as_millisecond()))
 }
 
 /// `OOMKilled`, or `Error` with its exit code and what the container left as its last words.

@@ -126,14 +126,19 @@ fn container(container: Container) -> Container {
     }
 }
 
-/// What it requests of CPU and memory; Kubernetes requests a limit where nothing else is said.
+/// What it requests of CPU and memory, and its memory limit; Kubernetes requests a limit where nothing else is said.
 fn requested(resources: ResourceRequirements) -> Option<ResourceRequirements> {
     let (mut requests, limits) = (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
+    let memory_limit = limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
     for (name, limit) in limits {
         requests.entry(name).or_insert(limit);
     }
     requests.retain(|name, _| name == "cpu" || name == "memory");
-    (!requests.is_empty()).then(|| ResourceRequirements { requests: Some(requests), ..ResourceRequirements::default() })
+    (!requests.is_empty()).then(|| ResourceRequirements {
+        requests: Some(requests),
+        limits: memory_limit,
+        ..ResourceRequirements::default()
+    })
 }
 
 /// Words of the command that say it starts ZooKeeper or name its members.

@@ -103,7 +103,9 @@ fn of_election(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp
         member.state == MemberState::NotServing && long(member.since) && long(member.facts.as_ref().and_then(|facts| facts.started_at))
     };
     if let [alone] = voters.as_slice() {
-        let set = observed.stateful_set.as_ref().filter(|_| looks_for(&alone, STARTS_MS));
+        // One that was killed for its memory has much data to load.
+        let is_loading = alone.facts.as_ref().is_some_and(|facts| facts.oom_killed_at.is_some());
+        let set = observed.stateful_set.as_ref().filter(|_| !is_loading && looks_for(&alone, STARTS_MS));
         return set.map(|set| Finding::LooksForOthers { myid: alone.myid, object: format!("StatefulSet {set}") }).into_iter().collect();
     }
     let looking: Vec<&&Member> = voters.iter().filter(|member| looks_for(member, ELECTS_MS)).collect();

@@ -1,6 +1,6 @@
 //! What goes well until it does not: data that outgrows the heap, an epoch that ends, doors that stand open, a branch without fixes.
 
-use app::model::{MemberState, finding::Finding, heap, member::Source, release};
+use app::model::{MemberState, Timestamp, finding::Finding, heap, member::Source, release, timestamp::DAY};
 
 use crate::{
     live::projection::Sight,
@@ -16,6 +16,16 @@ pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, leader
     let skipped = observed.startup.acls_skipped.map(|by| Finding::AclsSkipped { by });
     let found = [crowded(observed, sights), leader.and_then(epoch), copies(observed, sights, told), skipped, leader.and_then(ended)];
     found.into_iter().flatten().collect()
+}
+
+/// A heap that doesn't fit its container, and kills for that reason. These stay after the member is back.
+pub fn of_memory(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Vec<Finding> {
+    let killed = |sight: &Sight<'_>| {
+        let at = sight.member.facts.as_ref()?.oom_killed_at.filter(|at| at.plus_ms(DAY) > now)?;
+        Some(Finding::OomKilled { pod: sight.member.pod.clone(), at })
+    };
+    let above = observed.startup.heap_above_limit.map(|(heap_mb, limit_mb)| Finding::HeapAboveLimit { heap_mb, limit_mb });
+    sights.iter().filter_map(killed).chain(above).collect()
 }
 
 fn crowded(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Option<Finding> {

@@ -539,3 +539,15 @@ fn voters_listed_in_a_variable_count_if_the_stateful_set_was_scaled_down_unseen(
     assert_eq!(status.quorum.voters, 5);
     assert!(matches!(status.findings[0], Finding::VotersUnwanted { voters: 5, wanted: 2, .. }), "{:?}", status.findings);
 }
+
+#[test]
+fn oom_kill_stays_for_a_day_after_the_member_is_back() {
+    let kinds = |age_ms: i64| {
+        let example = ensemble("orders").voters(3).leader(1);
+        let at = example.status().since.plus_ms(-age_ms);
+        let example = example.pod_is(1, |pod| pod.oom_killed_at = Some(at));
+        example.status().findings.iter().map(Finding::kind).collect::<Vec<_>>()
+    };
+    assert!(kinds(60_000).contains(&"oom_killed"));
+    assert!(!kinds(90_000_000).contains(&"oom_killed"));
+}

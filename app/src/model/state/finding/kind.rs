@@ -36,6 +36,8 @@ impl Finding {
             Finding::ReleaseFlawed { .. } => "release_flawed",
             Finding::ReleaseEnded { .. } => "release_unsupported",
             Finding::HeapCrowded { .. } => "heap_fills",
+            Finding::HeapAboveLimit { .. } => "heap_above_limit",
+            Finding::OomKilled { .. } => "oom_killed",
             Finding::EpochEnds { .. } => "epoch_ends",
             Finding::VolumeFills { .. } => "volume_fills",
             Finding::ConnectionsNearLimit { .. } => "connections_near_limit",
@@ -64,6 +66,7 @@ impl Finding {
                 | Finding::ReleaseFlawed { .. }
                 | Finding::ReleaseEnded { .. }
                 | Finding::HeapCrowded { .. }
+                | Finding::HeapAboveLimit { .. }
                 | Finding::VolumeFills { .. }
                 | Finding::ConnectionsNearLimit { .. }
                 | Finding::CertificateEnds { .. }

@@ -1,7 +1,7 @@
 //! How servers are started, as far as objects say: their heap, and what is open to everybody. Where something that is not seen may say otherwise, nothing
 //! is said.
 
-use app::model::{driver::DriverKind, finding::SkippedBy};
+use app::model::{driver::DriverKind, finding::SkippedBy, quantity::Quantity};
 
 use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, server_list, tls_candidates};
 use crate::{
@@ -27,7 +27,7 @@ pub fn startup(gathered: &Gathered) -> Startup {
 fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Startup {
     if mark::is_ours(&set.stateful_set.metadata) {
         let heap_mb = variable(container, flags::OUR_HEAP).and_then(|heap_mb| heap_mb.parse().ok());
-        return Startup { heap_mb, ..Startup::default() };
+        return Startup { heap_mb, heap_above_limit: above_limit(container, heap_mb), ..Startup::default() };
     }
     let operator = gathered.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let by_image = directories::are_settings_of_the_image(container);
@@ -38,8 +38,10 @@ fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Star
     told.extend(operator.map(added).unwrap_or_default());
     let configured_port = told.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
     let is_seen = is_plain(container) && (by_image || operator.is_some_and(|operator| is_upstream(gathered, operator)));
+    let heap_mb = heap_mb(container).filter(|_| is_plain(container));
     Startup {
-        heap_mb: heap_mb(container).filter(|_| is_plain(container)),
+        heap_mb,
+        heap_above_limit: above_limit(container, heap_mb),
         acls_skipped: match operator {
             Some(operator) => skips(operator).then_some(SkippedBy::Operator),
             None => told.contains(&owned((flags::SKIP_ACL, "yes"))).then_some(SkippedBy::Settings),
@@ -49,6 +51,11 @@ fn of_set(gathered: &Gathered, set: &GatheredSet, container: &Container) -> Star
         listed_voters: server_list::voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
     }
+}
+
+fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)> {
+    let limit = Quantity::parse(&container.resources.as_ref()?.limits.as_ref()?.get("memory")?.0)?;
+    heap_mb.zip(u32::try_from(limit.mib()).ok()).filter(|(heap_mb, limit_mb)| *limit_mb > 0 && heap_mb >= limit_mb)
 }
 
 fn owned((key, value): (&str, &str)) -> (String, String) {

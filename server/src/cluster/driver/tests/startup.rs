@@ -88,3 +88,13 @@ fn a_second_port_for_clients_is_the_one_with_tls() {
     assert_eq!(from(json!([client, {"name": "follower", "containerPort": 2888}])), None);
     assert_eq!(from(json!([{"containerPort": 2282}])), None, "Stackable's only one");
 }
+
+#[test]
+fn heap_is_compared_with_the_memory_limit() {
+    let with_limit = |limit: &str| {
+        let set_limit = |container: &mut Value| container["resources"] = json!({"limits": {"memory": limit}});
+        plain_with(json!([{"name": "JVMFLAGS", "value": "-Xmx1024m"}]), set_limit).heap_above_limit
+    };
+    assert_eq!(with_limit("384Mi"), Some((1_024, 384)));
+    assert_eq!(with_limit("2Gi"), None);
+}
