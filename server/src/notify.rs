@@ -1,6 +1,7 @@
 //! Telling receivers of alerts: one message, one try, in the receiver's protocol and language. What is due, and when to try again, is decided elsewhere.
 
 mod alertmanager;
+mod chat;
 mod email;
 mod http;
 mod slack;
@@ -64,6 +65,10 @@ impl Message<'_> {
             ReceiverKind::Webhook => webhook::send(self, url, &secret.ok_or(DeliveryFault::Misconfigured)?).await,
             ReceiverKind::Slack => slack::send(self, url).await,
             ReceiverKind::Alertmanager => alertmanager::send(self, url, secret).await,
+            ReceiverKind::Dingtalk => chat::dingtalk(self, url, secret).await,
+            ReceiverKind::Feishu => chat::feishu(self, url, secret).await,
+            ReceiverKind::Wecom => chat::wecom(self, url).await,
+            ReceiverKind::Teams => chat::teams(self, url).await,
             ReceiverKind::Email => email::send(self, url, secret).await,
         }
     }
@@ -94,9 +99,14 @@ impl Message<'_> {
 
     /// Everything for people, each alert in its own way.
     fn listed(&self, say: impl Fn(&Alert) -> String) -> String {
-        let (w, more) = (&self.words().alerts, self.alerts.len().saturating_sub(LISTED) as u64);
+        self.first(LISTED, say)
+    }
+
+    /// The same for so many alerts, with a count of the others.
+    fn first(&self, count: usize, say: impl Fn(&Alert) -> String) -> String {
+        let (w, more) = (&self.words().alerts, self.alerts.len().saturating_sub(count) as u64);
         let more = (more > 0).then(|| format!("{}: {}{}", (w.and_more)(more), self.address, routes::alerts("")));
         let test = self.alerts.is_empty().then(|| w.test_message.to_owned());
-        self.alerts.iter().take(LISTED).map(say).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
+        self.alerts.iter().take(count).map(say).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
     }
 }

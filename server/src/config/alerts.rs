@@ -70,6 +70,14 @@ pub enum ReceiverKind {
     Alertmanager,
     /// SMTP.
     Email,
+    /// A group robot of DingTalk.
+    Dingtalk,
+    /// A custom bot of Feishu or Lark.
+    Feishu,
+    /// A group robot of WeCom.
+    Wecom,
+    /// A webhook of a workflow in Microsoft Teams.
+    Teams,
 }
 
 impl ReceiverKind {
@@ -80,6 +88,10 @@ impl ReceiverKind {
             Self::Slack => "slack",
             Self::Alertmanager => "alertmanager",
             Self::Email => "email",
+            Self::Dingtalk => "dingtalk",
+            Self::Feishu => "feishu",
+            Self::Wecom => "wecom",
+            Self::Teams => "teams",
         }
     }
 }

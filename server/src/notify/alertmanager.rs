@@ -24,7 +24,7 @@ pub(super) async fn send(message: &Message<'_>, mut url: Url, token: Option<Secr
     // Of one with the same labels the last counts, and what fires stands first in a message.
     let alerts = message.alerts.iter().rev().map(|alert| told(message, alert));
     let request = http::post(url, Value::from_iter(alerts.chain(message.alerts.is_empty().then_some(test))).to_string());
-    http::sent(token.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()))).await
+    http::sent(token.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()))).await.map(drop)
 }
 
 fn told(message: &Message<'_>, alert: &Alert) -> Value {

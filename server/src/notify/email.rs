@@ -3,8 +3,9 @@
 use app::model::alert::DeliveryFault;
 use lettre::{
     AsyncSmtpTransport, AsyncTransport, Tokio1Executor,
+    address::Envelope,
     message::{Mailbox, header::ContentType},
-    transport::smtp::{self, authentication::Credentials},
+    transport::smtp::{self, authentication::Credentials, extension::ClientId},
 };
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
@@ -13,17 +14,54 @@ use secrecy::{ExposeSecret, SecretString};
 use super::Message;
 
 pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<SecretString>) -> Result<(), DeliveryFault> {
+    let mail = mail(message).ok_or(DeliveryFault::Misconfigured)?;
+    let plain = url.clone();
+    let chooses_tls = url.scheme() == "smtp" && url.query().is_none();
     // A password travels without TLS only where the address says so itself.
-    if url.scheme() == "smtp" && url.query().is_none() && !url.username().is_empty() {
-        url.set_query(Some("tls=required"));
+    let has_user = !url.username().is_empty();
+    if chooses_tls {
+        url.set_query(Some(if has_user { "tls=required" } else { "tls=opportunistic" }));
     }
-    let mut server = AsyncSmtpTransport::<Tokio1Executor>::from_url(url.as_str()).map_err(|_| DeliveryFault::Misconfigured)?;
+    match deliver(&transport(message, &url, password)?, &mail).await {
+        // Relays in a cluster often offer STARTTLS with a certificate that nobody signed.
+        Err(DeliveryFault::Certificate | DeliveryFault::Unreachable) if chooses_tls && !has_user => {
+            deliver(&transport(message, &plain, None)?, &mail).await
+        }
+        delivered => delivered,
+    }
+}
+
+type Transport = AsyncSmtpTransport<Tokio1Executor>;
+
+fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -> Result<Transport, DeliveryFault> {
+    let mut server = Transport::from_url(url.as_str()).map_err(|_| DeliveryFault::Misconfigured)?;
     if let Some(password) = password.filter(|_| !url.username().is_empty()) {
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
         server = server.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }
-    let mail = mail(message).ok_or(DeliveryFault::Misconfigured)?;
-    server.build::<Tokio1Executor>().send(mail).await.map(drop).map_err(|error| fault(&error))
+    // The library's default is `[127.0.0.1]`, which Google's relay refuses. A path in the address names another.
+    let own_name = Url::parse(&message.address).ok().and_then(|address| address.domain().map(str::to_owned));
+    if let Some(name) = own_name.filter(|_| url.path().len() <= 1) {
+        server = server.hello_name(ClientId::Domain(name));
+    }
+    Ok(server.build())
+}
+
+/// The library gives up at the first refused recipient, so each gets a try of their own then. One that accepts makes it a success.
+async fn deliver(server: &Transport, mail: &lettre::Message) -> Result<(), DeliveryFault> {
+    let (envelope, text) = (mail.envelope(), mail.formatted());
+    let Err(error) = server.send_raw(envelope, &text).await else { return Ok(()) };
+    let mut delivered = Err(fault(&error));
+    if error.status().is_some() && envelope.to().len() > 1 {
+        for recipient in envelope.to() {
+            let one = Envelope::new(envelope.from().cloned(), vec![recipient.clone()]).map_err(|_| DeliveryFault::Misconfigured)?;
+            match server.send_raw(&one, &text).await {
+                Ok(_) => delivered = Ok(()),
+                Err(error) => tracing::warn!(%recipient, "could not send an e-mail: {error}"),
+            }
+        }
+    }
+    delivered
 }
 
 fn mail(message: &Message<'_>) -> Option<lettre::Message> {
@@ -46,6 +84,7 @@ fn fault(error: &smtp::Error) -> DeliveryFault {
     tracing::debug!("could not send an e-mail: {error}");
     match error.status() {
         Some(code) => DeliveryFault::Refused(code.into()),
+        None if error.to_string().contains("invalid peer certificate") => DeliveryFault::Certificate,
         None if error.is_response() => DeliveryFault::Nonsense,
         None => DeliveryFault::Unreachable,
     }

@@ -1,9 +1,13 @@
-//! One POST. Redirects are not followed and answers are not read: the status says all.
+//! One POST. Redirects are not followed.
 
-use std::{error::Error, sync::LazyLock};
+use std::{error::Error, sync::LazyLock, time::Duration};
 
 use app::model::alert::DeliveryFault;
 use reqwest::{Client, RequestBuilder, Url, header::CONTENT_TYPE, redirect::Policy};
+use tokio::time::timeout;
+
+const MAX_BODY_BYTES: usize = 16 << 10;
+const BODY_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Proxies and certificates are those of the environment. Messages are too rare for connections to be worth keeping.
 static CLIENT: LazyLock<Client> =
@@ -14,10 +18,23 @@ pub(super) fn post(url: Url, json: String) -> RequestBuilder {
     CLIENT.post(url).header(CONTENT_TYPE, "application/json").body(json)
 }
 
-/// Whether it was taken.
-pub(super) async fn sent(request: RequestBuilder) -> Result<(), DeliveryFault> {
-    let status = request.send().await.map_err(|error| fault(&error))?.status();
-    if status.is_success() { Ok(()) } else { Err(DeliveryFault::Refused(status.as_u16())) }
+/// Returns the beginning of the answer, if its status is a success.
+pub(super) async fn sent(request: RequestBuilder) -> Result<Vec<u8>, DeliveryFault> {
+    let mut answer = request.send().await.map_err(|error| fault(&error))?;
+    if !answer.status().is_success() {
+        return Err(DeliveryFault::Refused(answer.status().as_u16()));
+    }
+    let mut body = Vec::new();
+    // The status stands, whatever becomes of the body.
+    let read = async {
+        while body.len() < MAX_BODY_BYTES
+            && let Ok(Some(chunk)) = answer.chunk().await
+        {
+            body.extend_from_slice(&chunk);
+        }
+    };
+    timeout(BODY_TIMEOUT, read).await.ok();
+    Ok(body)
 }
 
 fn fault(error: &reqwest::Error) -> DeliveryFault {
@@ -26,6 +43,7 @@ fn fault(error: &reqwest::Error) -> DeliveryFault {
     tracing::debug!("could not send a message: {}", causes.join(": "));
     match error {
         error if error.is_builder() => DeliveryFault::Misconfigured,
+        _ if causes.iter().any(|cause| cause.contains("invalid peer certificate")) => DeliveryFault::Certificate,
         error if error.is_connect() => DeliveryFault::Unreachable,
         _ => DeliveryFault::Nonsense,
     }

@@ -4,12 +4,14 @@ use app::model::alert::DeliveryFault;
 use reqwest::Url;
 use serde_json::json;
 
-use super::{Message, http};
+use super::{Message, chat, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryFault> {
     let text =
         message.listed(|alert| format!("<{}|{}>\n{}", message.link(alert), plain(&message.line(alert)), plain(&message.text(alert))));
-    http::sent(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await
+    let answer = http::sent(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await?;
+    // People enter the addresses of other chat services here.
+    chat::check_code(&answer, &["errcode", "code"])
 }
 
 /// What Kubernetes or a log said makes no link and calls nobody.

@@ -10,7 +10,7 @@ use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 
-use super::{Message, http};
+use super::{Message, chat, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString) -> Result<(), DeliveryFault> {
     let told = |alert: &Alert| {
@@ -27,8 +27,15 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
     let body = json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
         .to_string();
     let signature = signature(secret.expose_secret(), &format!("{id}.{seconds}.{body}")).ok_or(DeliveryFault::Misconfigured)?;
-    http::sent(http::post(url, body).header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature))
-        .await
+    // People enter the addresses of chat robots here. Other programs may mean anything by `code`.
+    let error_keys: &[&str] = if url.path().starts_with("/open-apis/bot/") { &["code"] } else { &["errcode"] };
+    chat::check_code(
+        &http::sent(
+            http::post(url, body).header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature),
+        )
+        .await?,
+        error_keys,
+    )
 }
 
 /// A secret is its own bytes, or Base64 after `whsec_`.

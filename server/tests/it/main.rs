@@ -33,6 +33,7 @@ mod maintain;
 mod metrics;
 mod nodes;
 mod notes;
+mod notify;
 mod package_access;
 mod page_files;
 mod released;

@@ -119,6 +119,10 @@ pub enum DeliveryFault {
     Timeout,
     /// The status of HTTP or SMTP.
     Refused(u16),
+    /// A chat service answered 200, with this error code in the body.
+    Rejected(i64),
+    /// Its TLS certificate was not accepted.
+    Certificate,
     /// An answer in another protocol, or half of one.
     Nonsense,
     /// Its address or its secret can't be read.

@@ -137,6 +137,8 @@ fn fault(fault: DeliveryFault) -> String {
         DeliveryFault::Unreachable => "connection failed".into(),
         DeliveryFault::Timeout => "no response in time".into(),
         DeliveryFault::Refused(status) => format!("refused with status {status}"),
+        DeliveryFault::Rejected(code) => format!("rejected with error code {code}"),
+        DeliveryFault::Certificate => "its TLS certificate is expired, untrusted or for another host".into(),
         DeliveryFault::Nonsense => "unreadable response".into(),
         DeliveryFault::Misconfigured => "its address or secret can't be read".into(),
     }

@@ -135,6 +135,8 @@ fn fault(fault: DeliveryFault) -> String {
         DeliveryFault::Unreachable => "连接失败".into(),
         DeliveryFault::Timeout => "响应超时".into(),
         DeliveryFault::Refused(status) => format!("被拒绝，状态码 {status}"),
+        DeliveryFault::Rejected(code) => format!("被拒绝，错误码 {code}"),
+        DeliveryFault::Certificate => "其 TLS 证书已过期、不受信任或属于其他主机".into(),
         DeliveryFault::Nonsense => "响应无法解析".into(),
         DeliveryFault::Misconfigured => "无法读取其地址或密钥".into(),
     }

@@ -1,0 +1,82 @@
+//! Messages for DingTalk, Feishu, WeCom and Teams. All are plain text, so that nothing from a log becomes markup.
+
+use app::model::alert::DeliveryFault;
+use base64::{Engine, engine::general_purpose::STANDARD};
+use reqwest::Url;
+use ring::hmac;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::{Value, json};
+
+use super::{Message, http};
+
+/// WeCom's limit for a text.
+const WECOM_BYTES: usize = 2_048;
+/// Below the limits of the others for a whole request, which start at 20 kB.
+const MAX_BYTES: usize = 16_000;
+
+pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option<SecretString>) -> Result<(), DeliveryFault> {
+    if let Some(secret) = secret {
+        let (secret, now_ms) = (secret.expose_secret(), message.now.ms().to_string());
+        url.query_pairs_mut().append_pair("timestamp", &now_ms).append_pair("sign", &sign(secret, &format!("{now_ms}\n{secret}")));
+    }
+    send(url, json!({ "msgtype": "text", "text": { "content": text(message, MAX_BYTES) } })).await
+}
+
+pub(super) async fn feishu(message: &Message<'_>, url: Url, secret: Option<SecretString>) -> Result<(), DeliveryFault> {
+    let mut body = json!({ "msg_type": "text", "content": { "text": text(message, MAX_BYTES) } });
+    if let Some(secret) = secret {
+        let now_s = (message.now.ms() / 1_000).to_string();
+        // Feishu takes this text as the key, and signs nothing.
+        body["sign"] = sign(&format!("{now_s}\n{}", secret.expose_secret()), "").into();
+        body["timestamp"] = now_s.into();
+    }
+    send(url, body).await
+}
+
+pub(super) async fn wecom(message: &Message<'_>, url: Url) -> Result<(), DeliveryFault> {
+    send(url, json!({ "msgtype": "text", "text": { "content": text(message, WECOM_BYTES) } })).await
+}
+
+pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), DeliveryFault> {
+    let text = text(message, MAX_BYTES);
+    // A TextBlock would read Markdown.
+    let block = |line: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": line }] });
+    let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(block).collect();
+    let link = message.alerts.first().map(|alert| json!({ "type": "Action.OpenUrl", "title": "Menagerie", "url": message.link(alert) }));
+    let card = json!({ "type": "AdaptiveCard", "version": "1.4", "body": body, "actions": Vec::from_iter(link) });
+    let attachment = json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
+    send(url, json!({ "type": "message", "attachments": [attachment] })).await
+}
+
+async fn send(url: Url, body: Value) -> Result<(), DeliveryFault> {
+    let answer = http::sent(http::post(url, body.to_string())).await?;
+    // Teams' older connectors report errors as text.
+    if answer.starts_with(b"Webhook message delivery failed") {
+        return Err(DeliveryFault::Nonsense);
+    }
+    check_code(&answer, &["errcode", "code"])
+}
+
+/// Fails if the body has one of these keys, with a number other than 0.
+pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryFault> {
+    let answer: Value = serde_json::from_slice(body).unwrap_or_default();
+    let code = keys.iter().find_map(|key| answer[key].as_i64().filter(|code| ![0, 200].contains(code)));
+    code.map_or(Ok(()), |code| Err(DeliveryFault::Rejected(code)))
+}
+
+/// Lists as many alerts as fit, and counts the others.
+fn text(message: &Message<'_>, max_bytes: usize) -> String {
+    let say = |alert: &_| format!("{}\n{}\n{}", message.line(alert), message.text(alert), message.link(alert));
+    // Tags and at signs would call people.
+    let with = |count| message.first(count, say).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
+    let fitting = (2..=super::LISTED).rev().map(with).find(|text| text.len() <= max_bytes);
+    let mut text = fitting.unwrap_or_else(|| with(1));
+    while text.len() > max_bytes {
+        text.pop();
+    }
+    text
+}
+
+fn sign(key: &str, text: &str) -> String {
+    STANDARD.encode(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), text.as_bytes()))
+}

@@ -1,0 +1,108 @@
+//! What receivers are sent, and what their answers mean.
+
+use std::sync::{Arc, Mutex};
+
+use app::model::{Timestamp, alert::DeliveryFault};
+use axum::{Router, http::Uri};
+use serde_json::Value;
+use server::{
+    config::{ReceiverConfig, ReceiverKind},
+    notify::Message,
+};
+use tokio::{
+    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
+    net::TcpListener,
+};
+
+use crate::support::receivers::receiver;
+
+async fn send(to: &ReceiverConfig) -> Option<DeliveryFault> {
+    Message { to, alerts: &[], address: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }.send().await.fault
+}
+
+/// Sends a test message to a server that answers 200 with this body. Returns the fault, the query and the body that arrived.
+async fn post(kind: ReceiverKind, answer: &'static str) -> (Option<DeliveryFault>, String, Value) {
+    drop(rustls::crypto::ring::default_provider().install_default());
+    let heard = Arc::new(Mutex::new(None));
+    let slot = heard.clone();
+    let hear = async move |uri: Uri, body: String| {
+        *slot.lock().unwrap() = Some((uri.query().unwrap().to_owned(), body.parse::<Value>().unwrap()));
+        answer
+    };
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}/robot?key=1", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, Router::new().fallback(hear)).into_future());
+    let fault = send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
+    let (query, body) = heard.lock().unwrap().take().unwrap();
+    (fault, query, body)
+}
+
+#[tokio::test]
+async fn error_code_in_a_successful_answer_is_a_failure() {
+    let (ding, fei) = (r#"{"errcode":310000,"errmsg":"sign not match"}"#, r#"{"code":19021,"msg":"sign match fail"}"#);
+    for (kind, answer, code) in [
+        (ReceiverKind::Dingtalk, ding, Some(310_000)),
+        (ReceiverKind::Wecom, ding, Some(310_000)),
+        (ReceiverKind::Feishu, fei, Some(19_021)),
+        (ReceiverKind::Slack, fei, Some(19_021)),
+        (ReceiverKind::Webhook, ding, Some(310_000)),
+        (ReceiverKind::Webhook, r#"{"code":1}"#, None),
+        (ReceiverKind::Dingtalk, r#"{"errcode":0,"errmsg":"ok"}"#, None),
+        (ReceiverKind::Teams, "", None),
+    ] {
+        assert_eq!(post(kind, answer).await.0, code.map(DeliveryFault::Rejected), "{kind:?} {answer}");
+    }
+}
+
+/// The signatures were computed with Python's `hmac`.
+#[tokio::test]
+async fn chat_messages_have_their_services_form_and_signature() {
+    let (_, query, body) = post(ReceiverKind::Dingtalk, "").await;
+    assert_eq!(query, "key=1&timestamp=1700000000000&sign=ukR4%2BWoOOBTGaOauYqugxVrMSFyr92q4hPxJxuOkiio%3D");
+    assert!(body["msgtype"] == "text" && body["text"]["content"].is_string(), "{body}");
+    let (.., body) = post(ReceiverKind::Feishu, "").await;
+    assert_eq!(
+        [&body["msg_type"], &body["timestamp"], &body["sign"]],
+        ["text", "1700000000", "s3Va4ru9IQUY6HTJcYx7OEVyXl0V0S/y32v4ZbfOHCI="]
+    );
+    let (.., body) = post(ReceiverKind::Teams, "").await;
+    assert!(body["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].is_string(), "{body}");
+}
+
+#[tokio::test]
+async fn refused_recipient_does_not_stop_mail_for_the_others() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("smtp://{}", listener.local_addr().unwrap());
+    let heard = Arc::new(Mutex::new(Vec::new()));
+    let lines = heard.clone();
+    tokio::spawn(async move {
+        while let Ok((stream, _)) = listener.accept().await {
+            let (reader, mut writer) = stream.into_split();
+            writer.write_all(b"220 ready\r\n").await.unwrap();
+            let mut reader = BufReader::new(reader).lines();
+            let mut is_in_data = false;
+            while let Ok(Some(line)) = reader.next_line().await {
+                lines.lock().unwrap().push(line.clone());
+                let answer = match line.as_str() {
+                    text if is_in_data && text != "." => continue,
+                    "RCPT TO:<gone@example.com>" => "550 no such user\r\n",
+                    "DATA" => "354 go on\r\n",
+                    _ => "250 ok\r\n",
+                };
+                is_in_data = line == "DATA";
+                drop(writer.write_all(answer.as_bytes()).await);
+            }
+        }
+    });
+    let to = |all: &[&str]| ReceiverConfig {
+        from: "menagerie@example.com".into(),
+        to: all.iter().map(ToString::to_string).collect(),
+        ..receiver("mail", ReceiverKind::Email, &url)
+    };
+
+    assert_eq!(send(&to(&["gone@example.com"])).await, Some(DeliveryFault::Refused(550)));
+    assert_eq!(send(&to(&["gone@example.com", "ops@example.com"])).await, None);
+    let heard = heard.lock().unwrap();
+    assert_eq!(heard[0], "EHLO menagerie.example");
+    assert_eq!(heard.windows(2).filter(|two| two == &["RCPT TO:<ops@example.com>", "DATA"]).count(), 1, "{heard:?}");
+}
