@@ -37,6 +37,8 @@ pub struct ReceiverConfig {
     pub url: Option<SecretString>,
     /// A file that holds it.
     pub url_file: Option<PathBuf>,
+    /// The other instances of Alertmanager. Each must hear of every alert.
+    pub more_urls: Vec<SecretString>,
     /// The key of a webhook's signature, Alertmanager's token, or the password of SMTP.
     pub secret: Option<SecretString>,
     /// A file that holds it.
@@ -124,6 +126,9 @@ impl AlertsConfig {
             }
             oidc::one_of(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
             receiver.read_url(&key("url"))?;
+            if !receiver.read_more_urls(&key("more_urls"))?.is_empty() && receiver.kind != ReceiverKind::Alertmanager {
+                return Err(wrong(key("more_urls"), "is only for `alertmanager`; add another receiver"));
+            }
             if receiver.kind == ReceiverKind::Webhook || receiver.secret.is_some() {
                 oidc::one_of(&key("secret"), receiver.secret.as_ref(), receiver.secret_file.as_deref())?;
             }
@@ -147,8 +152,17 @@ impl AlertsConfig {
 impl ReceiverConfig {
     /// Its address, as it is now. An error never repeats it.
     pub fn read_url(&self, key: &str) -> Result<Url, ConfigError> {
+        self.parse_url(key, &oidc::read(key, self.url.as_ref(), self.url_file.as_deref())?)
+    }
+
+    /// The addresses of its other instances.
+    pub fn read_more_urls(&self, key: &str) -> Result<Vec<Url>, ConfigError> {
+        self.more_urls.iter().map(|url| self.parse_url(key, url)).collect()
+    }
+
+    fn parse_url(&self, key: &str, text: &SecretString) -> Result<Url, ConfigError> {
         let schemes = if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
-        let url = Url::parse(oidc::read(key, self.url.as_ref(), self.url_file.as_deref())?.expose_secret()).ok();
+        let url = Url::parse(text.expose_secret()).ok();
         let url = url.filter(|url| schemes.contains(&url.scheme()) && url.has_host());
         url.ok_or_else(|| wrong(key, format!("must be an address that begins with {}:// or {}://", schemes[0], schemes[1])))
     }

@@ -4,6 +4,7 @@ use app::model::{
     alert::{Alert, DeliveryFault},
     timestamp::MINUTE,
 };
+use futures::future::join_all;
 use reqwest::Url;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
@@ -14,7 +15,13 @@ use super::{Message, http};
 const STANDS: i64 = 10 * MINUTE;
 const PATH: &str = "/api/v2/alerts";
 
-pub(super) async fn send(message: &Message<'_>, mut url: Url, token: Option<SecretString>) -> Result<(), DeliveryFault> {
+/// Fails if any instance does. Sending again is harmless to the others.
+pub(super) async fn send(message: &Message<'_>, url: Url, token: Option<SecretString>) -> Result<(), DeliveryFault> {
+    let more = message.to.read_more_urls("more_urls").map_err(|_| DeliveryFault::Misconfigured)?;
+    join_all([url].into_iter().chain(more).map(|url| send_to(message, url, token.as_ref()))).await.into_iter().collect()
+}
+
+async fn send_to(message: &Message<'_>, mut url: Url, token: Option<&SecretString>) -> Result<(), DeliveryFault> {
     url.set_path(&format!("{}{PATH}", url.path().trim_end_matches('/').trim_end_matches(PATH)));
     let test = json!({
         "labels": { "alertname": "MenagerieTest", "severity": "info" },

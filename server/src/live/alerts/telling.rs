@@ -52,6 +52,16 @@ impl Tracker {
         self.happened.extend(message.iter().map(event));
     }
 
+    /// Makes alerts due again whose repetition failed.
+    pub fn not_repeated(&mut self, receiver: &str, message: &[Alert]) {
+        for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {
+            if let Some(is_confirmed) = alert.told.get_mut(receiver).filter(|_| message.iter().any(|sent| sent.id == alert.id)) {
+                *is_confirmed = false;
+                self.changed.insert(alert.id.clone());
+            }
+        }
+    }
+
     /// Gives up on ends that could not be told for a day, as to a receiver that was removed.
     pub fn give_up(&mut self, now: Timestamp) {
         for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {

@@ -32,14 +32,26 @@ pub(super) async fn run(services: &Services, to: &ReceiverConfig, desk: &Mutex<D
         }
         let is_quiet = to.quiet.as_ref().is_some_and(|quiet| quiet.holds(now));
         let wants = |alert: &Alert| is_for(services, to, alert) && services.alerting.muted_until(alert, now).is_none();
-        let due = own.tracker.due(&to.name, wants, |alert| !is_quiet || alert.rule.severity() == Severity::Critical);
-        let repeats = to.kind == ReceiverKind::Alertmanager && repeated.elapsed() > REPEAT;
-        let stands = |alert: &&Alert| repeats && alert.resolved_at.is_none() && alert.told.get(&to.name) == Some(&true);
+        let is_alertmanager = to.kind == ReceiverKind::Alertmanager;
+        // What Alertmanager has must be kept alive in quiet hours too.
+        let is_urgent =
+            |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.told.contains_key(&to.name));
+        let mut due = own.tracker.due(&to.name, wants, |alert| !is_quiet || is_urgent(alert));
+        let is_muted = |alert: &Alert| services.alerting.muted_until(alert, now).is_some();
+        let is_open_there = |alert: &&Alert| is_alertmanager && alert.resolved_at.is_none() && alert.told.contains_key(&to.name);
+        // Alertmanager pages until it hears of an end. The alert is due again if it outlasts the mute.
+        let muted = own.tracker.alerts().filter(is_open_there).filter(|alert| is_muted(alert));
+        due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
+        let repeats = repeated.elapsed() > REPEAT;
+        let stands = |alert: &&Alert| repeats && is_open_there(alert) && !is_muted(alert) && alert.told.get(&to.name) == Some(&true);
         let standing: Vec<Alert> = own.tracker.alerts().filter(stands).cloned().collect();
         drop(own);
         if !standing.is_empty() {
             repeated = Instant::now();
-            Message { to, alerts: &standing, address: services.config.address(), now }.send().await;
+            let repetition = Message { to, alerts: &standing, address: services.config.address(), now };
+            if repetition.send().await.fault.is_some() {
+                desk.lock().await.tracker.not_repeated(&to.name, &standing);
+            }
         }
         if due.is_empty() {
             continue;

@@ -85,3 +85,22 @@ async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_t
         assert!(told.contains(entry), "no {entry} in {told}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Alertmanager: `make test-external`"]
+async fn mute_ends_an_alert_in_every_alertmanager_until_it_is_lifted() {
+    let database = TestDatabase::new().await;
+    let (first, second) = tokio::join!(Tool::alertmanager(), Tool::alertmanager());
+    let both = ReceiverConfig { more_urls: vec![second.url.clone().into()], ..receiver("pager", ReceiverKind::Alertmanager, &first.url) };
+    let (_panel, admin) = calm(&database, &[both]).await;
+    let firing = async || {
+        let count = async |tool: &Tool| tool.get("/api/v2/alerts").await.as_array().unwrap().len();
+        [count(&first).await, count(&second).await]
+    };
+    limit(&admin, 0).await;
+    until("both have it", 180, async || firing().await == [1, 1]).await;
+    let (_, mute) = admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "CHG-1"})).await;
+    until("both have ended it", 60, async || firing().await == [0, 0]).await;
+    assert_eq!(admin.ask("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
+    until("both have it again", 60, async || firing().await == [1, 1]).await;
+}
