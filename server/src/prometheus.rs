@@ -56,6 +56,7 @@ impl Prometheus<'_> {
     async fn ask(self, what: &str, form: &[(&str, String)]) -> Result<Vec<Found>, PrometheusError> {
         let request = CLIENT.post(format!("{}/api/v1/{what}", self.0.url.expose_secret().trim_end_matches('/'))).form(form);
         let request = self.0.read_token()?.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()));
+        let request = self.0.tenant.iter().fold(request, |request, tenant| request.header("X-Scope-OrgID", tenant));
         let answer = async { request.send().await?.error_for_status()?.json::<Answer>().await };
         Ok(answer.await.map_err(|error| PrometheusError::Http(error.without_url()))?.data.result)
     }

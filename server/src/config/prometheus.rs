@@ -22,6 +22,9 @@ pub struct PrometheusConfig {
     /// A file with a bearer token.
     #[serde(default)]
     pub token_file: Option<PathBuf>,
+    /// The tenant of Mimir or Cortex, sent as `X-Scope-OrgID`.
+    #[serde(default)]
+    pub tenant: Option<String>,
 }
 
 impl PrometheusConfig {

@@ -98,8 +98,8 @@ async fn company(config: &Config) -> Option<Row> {
 }
 
 async fn prometheus(config: &PrometheusConfig) -> Row {
-    let found = match Prometheus(config).usages(&[]).await {
-        Ok(_) => Ok("it answers".into()),
+    let found = match Prometheus(config).refresh(&mut Default::default(), &[]).await {
+        Ok(()) => Ok("it answers".into()),
         Err(error) => Err(Error::internal("check its `url`, `matchers` and `token_file`").because(error).chain()),
     };
     Row::of(format!("Prometheus of {}", config.cluster), found)

@@ -1,11 +1,15 @@
 //! What pods and volumes use, from the series of the kubelet and of kube-state-metrics.
 
-use std::collections::HashMap;
+use std::{
+    collections::HashMap,
+    time::{Duration, Instant},
+};
 
 use app::model::{
     Member,
     survey::{Filling, Usage},
 };
+use futures::future::join_all;
 
 use super::{Found, Prometheus, PrometheusError, number};
 
@@ -15,18 +19,30 @@ type Values = HashMap<(String, String), f64>;
 /// Of all pods and claims in some namespaces.
 #[derive(Debug, Default)]
 pub struct Usages {
-    cpu: Values,
-    memory: Values,
-    used: Values,
-    free: Values,
-    growth: Values,
+    cpu: Reading,
+    memory: Reading,
+    used: Reading,
+    free: Reading,
+    growth: Reading,
 }
+
+/// The last answer to one query.
+#[derive(Debug, Default)]
+struct Reading {
+    values: Values,
+    read_at: Option<Instant>,
+}
+
+/// For so long values stand while their query fails: a restart of Prometheus ends no alert.
+const KEPT: Duration = Duration::from_secs(900);
+/// Growth reads two days of every claim.
+const GROWTH_INTERVAL: Duration = Duration::from_secs(3_600);
 
 const CLAIM: &str = "persistentvolumeclaim";
 
 impl Prometheus<'_> {
-    /// Five queries, however many ensembles there are.
-    pub async fn usages(self, namespaces: &[&str]) -> Result<Usages, PrometheusError> {
+    /// Runs up to five queries, however many ensembles there are. Each fails alone; the first error is returned.
+    pub async fn refresh(self, usages: &mut Usages, namespaces: &[&str]) -> Result<(), PrometheusError> {
         let within = self.within(&[("namespace", namespaces)]);
         // Two jobs may scrape one kubelet.
         let of_pod = |series: String| format!("sum by (namespace, pod) (max by (namespace, pod, container) ({series}))");
@@ -38,14 +54,29 @@ impl Prometheus<'_> {
         // Autopurge makes a sawtooth of it, so what counts is how its floor rises.
         let floor =
             |offset: &str| format!("min by (namespace, {CLAIM}) (min_over_time(kubelet_volume_stats_used_bytes{{{within}}}[1d] {offset}))");
-        let (cpu, memory, used, free, growth) = tokio::try_join!(
-            self.values("pod", of_request(format!("rate(container_cpu_usage_seconds_total{containers}[5m])"), "cpu")),
-            self.values("pod", of_request(format!("container_memory_working_set_bytes{containers}"), "memory")),
-            self.values(CLAIM, format!("{} / {}", volume("used"), volume("capacity"))),
-            self.values(CLAIM, volume("available")),
-            self.values(CLAIM, format!("{} - {}", floor(""), floor("offset 1d"))),
-        )?;
-        Ok(Usages { cpu, memory, used, free, growth })
+        let always = Duration::ZERO;
+        let cpu = of_request(format!("rate(container_cpu_usage_seconds_total{containers}[5m])"), "cpu");
+        let memory = of_request(format!("container_memory_working_set_bytes{containers}"), "memory");
+        let readings = [
+            self.update(&mut usages.cpu, always, "pod", cpu),
+            self.update(&mut usages.memory, always, "pod", memory),
+            self.update(&mut usages.used, always, CLAIM, format!("{} / {}", volume("used"), volume("capacity"))),
+            self.update(&mut usages.free, always, CLAIM, volume("available")),
+            self.update(&mut usages.growth, GROWTH_INTERVAL, CLAIM, format!("{} - {}", floor(""), floor("offset 1d"))),
+        ];
+        join_all(readings).await.into_iter().collect()
+    }
+
+    async fn update(self, reading: &mut Reading, interval: Duration, label: &str, query: String) -> Result<(), PrometheusError> {
+        let age = reading.read_at.map(|at| at.elapsed());
+        if age.is_some_and(|age| age < interval) && !reading.values.is_empty() {
+            return Ok(());
+        }
+        if age.is_some_and(|age| age > interval + KEPT) {
+            reading.values.clear();
+        }
+        *reading = Reading { values: self.values(label, query).await?, read_at: Some(Instant::now()) };
+        Ok(())
     }
 
     async fn values(self, label: &str, query: String) -> Result<Values, PrometheusError> {
@@ -57,7 +88,7 @@ impl Prometheus<'_> {
 impl Usages {
     /// What is known of a member.
     pub fn of(&self, namespace: &str, member: &Member) -> Usage {
-        let value = |values: &Values, name: &str| values.get(&(namespace.to_owned(), name.to_owned())).copied();
+        let value = |reading: &Reading, name: &str| reading.values.get(&(namespace.to_owned(), name.to_owned())).copied();
         let claims = || member.storage.staying().chain(member.volume.as_ref().map(|volume| &volume.claim));
         let filling = |claim: &String| {
             Some(Filling {

@@ -1,9 +1,6 @@
 //! Reads from each cluster's Prometheus what the pods and volumes of members use.
 
-use std::{
-    sync::Arc,
-    time::{Duration, Instant},
-};
+use std::{sync::Arc, time::Duration};
 
 use futures::future::join_all;
 use tokio::time::sleep;
@@ -19,8 +16,6 @@ use crate::{
 
 const FIRST: Duration = Duration::from_secs(5);
 const AGAIN: Duration = Duration::from_secs(50);
-/// For so long the last values stand while it does not answer: its restart ends no alert.
-const STAND: Duration = Duration::from_secs(900);
 
 /// Reads until told to stop.
 pub async fn run(services: Arc<Services>, stop: CancellationToken) {
@@ -28,7 +23,9 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
 }
 
 async fn follow(services: &Services, source: &PrometheusConfig) {
-    let (mut failing_since, mut pause) = (None::<Instant>, FIRST);
+    let mut usages = Usages::default();
+    let mut was_failing = false;
+    let mut pause = FIRST;
     loop {
         sleep(pause).await;
         let mut statuses = services.present.board.statuses();
@@ -39,20 +36,14 @@ async fn follow(services: &Services, source: &PrometheusConfig) {
             continue;
         }
         pause = AGAIN;
-        let usages = match Prometheus(source).usages(&namespaces).await {
-            Ok(usages) => {
-                failing_since.take().inspect(|_| info!(cluster = source.cluster, "Prometheus answers again"));
-                usages
+        let refreshed = Prometheus(source).refresh(&mut usages, &namespaces).await;
+        match (std::mem::replace(&mut was_failing, refreshed.is_err()), refreshed) {
+            (true, Ok(())) => info!(cluster = source.cluster, "Prometheus answers again"),
+            (false, Err(error)) => {
+                warn!(cluster = source.cluster, "{}", Error::internal("could not read the usage of pods").because(error).chain())
             }
-            Err(_) if failing_since.is_some_and(|since| since.elapsed() > STAND) => Usages::default(),
-            Err(error) => {
-                failing_since.get_or_insert_with(|| {
-                    warn!(cluster = source.cluster, "{}", Error::internal("could not read the usage of pods").because(error).chain());
-                    Instant::now()
-                });
-                continue;
-            }
-        };
+            _ => {}
+        }
         for status in &statuses {
             for member in &status.members {
                 let usage = usages.of(&status.name.namespace, member);

@@ -72,7 +72,7 @@ async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_re
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.probe.survey_interval_s = 3;
     let (url, matchers) = (prometheus.url.clone().into(), r#"cluster="test""#.into());
-    config.prometheus = vec![PrometheusConfig { cluster: "test".into(), url, matchers, token_file: None }];
+    config.prometheus = vec![PrometheusConfig { cluster: "test".into(), url, matchers, token_file: None, tenant: None }];
     let panel = TestPanel::start(config).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
