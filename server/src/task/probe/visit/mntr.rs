@@ -1,6 +1,9 @@
 //! The long question: a member's figures, and who votes.
 
-use app::model::member::{Mntr, Seen, Source};
+use app::model::{
+    MyId,
+    member::{Mntr, Seen, Source},
+};
 use tokio::time::Instant;
 
 use super::Visiting;
@@ -14,10 +17,7 @@ impl Visiting<'_> {
         let (prober, asked_at) = (self.prober, Instant::now());
         let mntr = self.ask_mntr().await;
         prober.metrics.probe("mntr", mntr.is_some(), asked_at.elapsed());
-        let view = match self.tells_view() {
-            true => self.ask_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit))).await.flatten(),
-            false => None,
-        };
+        let view = if self.tells_view() { self.ask_view().await } else { None };
         let (visit, now) = (&self.visit, prober.clock.now());
         prober.present.note(&visit.name, &visit.place.pod, |memory| {
             memory.belong_to(&visit.uid);
@@ -30,6 +30,19 @@ impl Visiting<'_> {
             None if self.is_routine => {}
             None => self.fold(),
         }
+    }
+
+    /// Where a network policy drops packets, each try costs the whole timeout. So a calm ensemble isn't asked again for a while.
+    async fn ask_view(&mut self) -> Option<Vec<MyId>> {
+        if self.is_routine && self.is_admin_silent() {
+            return None;
+        }
+        let asked_at = Instant::now();
+        let view = self.ask_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit))).await;
+        if view.is_none() && asked_at.elapsed() >= self.limit {
+            self.note_admin_silent();
+        }
+        view.flatten()
     }
 
     fn tells_view(&self) -> bool {
