@@ -19,6 +19,7 @@ postgres:
   image: docker.io/library/postgres:17
   storage: 1Gi
   storageClass: ""
+  password: "" # drawn at random and kept; set it with Argo CD or `helm template`, which would draw a new one each time
 
 # The cluster in which the panel runs.
 cluster:
@@ -53,7 +54,7 @@ ingress:
   host: menagerie.example
   path: /
   tlsSecret: ""
-  annotations: {}
+  annotations: {} # for uploads through ingress-nginx: {nginx.ingress.kubernetes.io/proxy-body-size: 32m}
 
 metrics:
   enabled: false

@@ -107,3 +107,8 @@ groups:
         for: 60s
         labels: {severity: warning}
         annotations: {"description":"Do: restore Postgres. Until then pages are read-only, and operations wait.","summary":"No connection to Postgres"}
+      - alert: MenagerieDown
+        expr: 'absent(menagerie_can_record)'
+        for: 300s
+        labels: {severity: warning}
+        annotations: {"description":"Do: check its pods. Its other alerts have resolved for lack of data.","summary":"No metrics from Menagerie"}

@@ -12,7 +12,12 @@ spec:
   template:
     metadata:
       labels: {{- merge (dict) .Values.podLabels (include "menagerie.labels" . | fromYaml) | toYaml | nindent 8 }}
-      {{- with .Values.podAnnotations }}
+      {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+      {{- with .Values.database.url }}
+      {{- /* It reaches the pods through a Secret, whose change restarts nothing. */}}
+      {{- $_ := set $annotations "checksum/database" (sha256sum .) }}
+      {{- end }}
+      {{- with $annotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:

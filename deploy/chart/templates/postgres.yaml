@@ -2,7 +2,7 @@
 {{- $name := printf "%s-postgres" (include "menagerie.name" .) }}
 {{- /* The volume remembers its password, so the Secret stays, too. */}}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace $name }}
-{{- $password := $kept | dig "data" "password" "" | b64dec | default (randAlphaNum 32) -}}
+{{- $password := $kept | dig "data" "password" "" | b64dec | default .Values.postgres.password | default (randAlphaNum 32) -}}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -11,8 +11,8 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
 stringData:
-  password: {{ $password }}
-  url: postgres://menagerie:{{ $password }}@{{ $name }}.{{ .Release.Namespace }}.svc/menagerie
+  password: {{ $password | quote }}
+  url: postgres://menagerie:{{ $password | urlquery | replace "+" "%20" }}@{{ $name }}.{{ .Release.Namespace }}.svc/menagerie
 ---
 apiVersion: v1
 kind: Service

@@ -13,6 +13,13 @@ use serde_json::{Value, json};
 use super::members::named;
 
 const ENSEMBLE: &str = "cluster, namespace, ensemble";
+/// The one rule that Menagerie can't evaluate itself.
+const DOWN: &str = r#"      - alert: MenagerieDown
+        expr: 'absent(menagerie_can_record)'
+        for: 300s
+        labels: {severity: warning}
+        annotations: {"description":"Do: check its pods. Its other alerts have resolved for lack of data.","summary":"No metrics from Menagerie"}
+"#;
 
 /// Every replica exports everything, so each is a `max` or a `min` over them.
 fn expression(rule: Rule) -> String {
@@ -55,7 +62,7 @@ fn rules() -> String {
             rule.for_s()
         )
     };
-    format!("# Written by server/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    rules:\n{}", Rule::ALL.map(rule).concat())
+    format!("# Written by server/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    rules:\n{}{DOWN}", Rule::ALL.map(rule).concat())
 }
 
 fn panel((index, gauge): (usize, Gauge)) -> Value {
