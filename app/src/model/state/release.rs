@@ -40,12 +40,13 @@ use ReleaseFlaw as F;
 const LAST: u32 = u32::MAX;
 
 /// The first row that names a release is what is said of it.
-const TABLE: [Known; 9] = [
-    known(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.4"),
-    known(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.4"),
+const TABLE: [Known; 10] = [
+    known(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
+    known(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
     known(F::LosesWrites, (3, 8, 0), (3, 8, 4), "ZOOKEEPER-4785", "3.8.6"),
-    known(F::LosesWrites, (3, 7, 1), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
-    known(F::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.4"),
+    known(F::LosesWrites, (3, 7, 0), (3, 7, 2), "ZOOKEEPER-4785", "3.8.6"),
+    known(F::LosesWrites, (3, 6, 4), (3, 6, 4), "ZOOKEEPER-4785", "3.8.6"),
+    known(F::MayNotStart, (3, 9, 2), (3, 9, 2), "ZOOKEEPER-4846", "3.9.5"),
     known(F::Ended, (3, 7, 0), (3, 7, LAST), "2024-02-02", "3.8.6"),
     known(F::Ended, (3, 6, 0), (3, 6, LAST), "2022-12-30", "3.8.6"),
     known(F::Ended, (3, 5, 0), (3, 5, LAST), "2022-06-01", "3.8.6"),
@@ -102,7 +103,8 @@ mod tests {
             ("3.8.6", None),
             ("3.8.4", Some(F::LosesWrites)),
             ("3.7.2", Some(F::LosesWrites)),
-            ("3.7.0", Some(F::Ended)),
+            ("3.7.0", Some(F::LosesWrites)),
+            ("3.6.3", Some(F::Ended)),
             ("3.4.14", Some(F::Ended)),
             ("latest", None),
         ] {

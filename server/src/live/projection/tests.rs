@@ -242,7 +242,7 @@ fn a_release_that_loses_data_is_named_and_one_that_is_supported_is_not() {
     assert_eq!(on("3.9.4"), []);
     let ended = |version: &str| Finding::ReleaseEnded { version: version.into() };
     assert_eq!(on("3.7.2"), [Finding::ReleaseFlawed { version: "3.7.2".into() }, ended("3.7.2")], "what loses data weighs more");
-    assert_eq!(on("3.6.4"), [ended("3.6.4")]);
+    assert_eq!(on("3.6.3"), [ended("3.6.3")]);
 }
 
 #[test]
