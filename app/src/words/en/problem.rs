@@ -237,8 +237,8 @@ fn said(error: &AppError) -> (String, String) {
             (format!("No member of {}/{} responds.", name.namespace, name.name), "Its znodes can't be read until one does.".into())
         }
         AppError::EnsembleRefuses { name } => (
-            format!("{}/{} rejects Menagerie's credentials.", name.namespace, name.name),
-            "An administrator can check them under Access, ZooKeeper credentials.".into(),
+            format!("{}/{} requires sign-in, and Menagerie has no credential that it accepts.", name.namespace, name.name),
+            "An administrator can add, correct or confirm a credential under Access, ZooKeeper credentials.".into(),
         ),
         AppError::EnsembleTls { name, fault } => {
             let name = format!("{}/{}", name.namespace, name.name);

@@ -218,9 +218,10 @@ fn said(error: &AppError) -> (String, String) {
         AppError::EnsembleSilent { name } => {
             (format!("{}/{} 没有成员应答。", name.namespace, name.name), "在有成员应答之前无法读取它的 znode。".into())
         }
-        AppError::EnsembleRefuses { name } => {
-            (format!("{}/{} 拒绝了 Menagerie 的凭据。", name.namespace, name.name), "管理员可以在“访问权限、ZooKeeper 凭据”中检查。".into())
-        }
+        AppError::EnsembleRefuses { name } => (
+            format!("{}/{} 要求登录，而 Menagerie 没有它接受的凭据。", name.namespace, name.name),
+            "管理员可以在“访问权限、ZooKeeper 凭据”中添加、更正或确认凭据。".into(),
+        ),
         AppError::EnsembleTls { name, fault } => {
             let name = format!("{}/{}", name.namespace, name.name);
             let what = match fault {
