@@ -213,7 +213,7 @@ impl Owners {
 
     /// What the platform has to make ensembles with lies wherever it keeps it.
     async fn while_offered<K: CustomKind>(&self, kind: &Kind<Custom<K>>, watching: &Watching<'_>) {
-        self.while_has(name_of::<K>(), kind, watching, || kind.follow_all(watching, |_| {})).await;
+        self.while_has(name_of::<K>(), kind, watching, || kind.follow_all(watching, |_| watching.changes.touch_everything())).await;
     }
 
     async fn while_has<K, F>(&self, name: KindName, kind: &Kind<K>, watching: &Watching<'_>, follow: impl Fn() -> F)

@@ -50,7 +50,7 @@ impl Platform {
         permissions::awaited(&watching.client, &Permission::of("watch", "", "secrets"), watching.packages).await;
         let api = Api::namespaced(watching.client.clone(), watching.packages);
         let config = Config::default().labels(&format!("{} in ({}, {PROJECT_BEFORE})", PROJECT.0, PROJECT.1));
-        self.secrets.follow_some(watching, (api, config), |_| {}).await;
+        self.secrets.follow_some(watching, (api, config), |_| watching.changes.touch_everything()).await;
     }
 }
 

@@ -26,6 +26,9 @@ use crate::model::{
     pod_template::{PodChange, PodForm, PodKey, TypedPod},
 };
 
+/// In `network_policy`: a yes that was asked for. The form's default `yes` holds only where the driver can do it.
+pub const REQUIRED: &str = "required";
+
 /// The form as typed, kept whole so that nothing is lost when something is wrong. It travels in the URL: it holds no secret.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]

@@ -57,7 +57,14 @@ pub const OPERATOR: OperatorWords = OperatorWords {
     field: "Field",
     value: "Value",
     obstacle,
-    beside: |ActsToo { operator, namespaces }| format!("{operator} already watches {}.", watched(namespaces)),
+    beside: |ActsToo { operator, namespaces, shares_lock }| {
+        let lock = if *shares_lock {
+            " Operators in one namespace share a lock, so the new one would only wait. Choose another namespace."
+        } else {
+            ""
+        };
+        format!("{operator} already watches {}.{lock}", watched(namespaces))
+    },
     beside_so: "Both would run the same ensembles and undo each other's changes. Remove the old operator once this one is ready, or watch other namespaces.",
     typed: |name| format!("Type “{name}” to confirm"),
     typed_hint: "The operator's name, without its namespace.",

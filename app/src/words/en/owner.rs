@@ -94,7 +94,7 @@ fn fact(trouble: &OwnerTrouble) -> String {
 
 const fn advice(trouble: &OwnerTrouble) -> &'static str {
     match trouble {
-        OwnerTrouble::Refused { .. } => "correct the value it names; running members are not affected.",
+        OwnerTrouble::Refused { .. } => "correct what OpenSaola reports, in the object or its package; running members are not affected.",
         OwnerTrouble::NotObserved { .. } => "check that its operator is running.",
         OwnerTrouble::NoStatefulSet { .. } => "check that its operator is running, then its log: a rejected StatefulSet shows only there.",
         OwnerTrouble::NobodyActs { .. } => "check that its operator is running and has permission there; it then catches up.",
@@ -108,7 +108,7 @@ const fn advice(trouble: &OwnerTrouble) -> &'static str {
         OwnerTrouble::Failing { .. } => "check the operator's log.",
         OwnerTrouble::DeletionHangs { .. } => "to keep its volumes, delete it in Menagerie, which removes the orphaned finalizer.",
         OwnerTrouble::RestartIgnored { .. } => "restart it in Menagerie, and remove the annotations middleware.maintenance.*.",
-        OwnerTrouble::UpdateStuck { .. } => "revert it on its package page, or publish that package.",
+        OwnerTrouble::UpdateStuck { .. } => "revert it on its package page, or publish and enable that package.",
         OwnerTrouble::VolumeSizeIgnored { .. } => "set the actual volume size in the object.",
         OwnerTrouble::DefaultPassword { opens: Some(false), .. } => {
             "do not rely on it: it protects nothing. Restrict access to the client port."

@@ -55,7 +55,14 @@ pub const OPERATOR: OperatorWords = OperatorWords {
     field: "字段",
     value: "值",
     obstacle,
-    beside: |ActsToo { operator, namespaces }| format!("{operator} 已在 {} 中生效。", watched(namespaces)),
+    beside: |ActsToo { operator, namespaces, shares_lock }| {
+        let lock = if *shares_lock {
+            "同一命名空间中的 Operator 共用一把锁，新的 Operator 只会等待。请选择其他命名空间。"
+        } else {
+            ""
+        };
+        format!("{operator} 已在 {} 中生效。{lock}", watched(namespaces))
+    },
     beside_so: "两者会同时管理相同的集群，互相撤销对方的更改。请在新的就绪后移除旧的，或让它们管理不同的命名空间。",
     typed: |name| format!("输入“{name}”以确认"),
     typed_hint: "Operator 的名称，不含命名空间。",

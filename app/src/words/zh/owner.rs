@@ -84,7 +84,7 @@ fn fact(trouble: &OwnerTrouble) -> String {
 
 const fn advice(trouble: &OwnerTrouble) -> &'static str {
     match trouble {
-        OwnerTrouble::Refused { .. } => "更正其中提到的值；正在运行的不受影响。",
+        OwnerTrouble::Refused { .. } => "在对象或其软件包中更正 OpenSaola 报告的问题；正在运行的不受影响。",
         OwnerTrouble::NotObserved { .. } => "查看其 Operator 是否在运行。",
         OwnerTrouble::NoStatefulSet { .. } => "先查看其 Operator 是否在运行，再看它的日志：被拒绝的 StatefulSet 只出现在那里。",
         OwnerTrouble::NobodyActs { .. } => "查看其 Operator 是否在运行、是否有权限；恢复后它会自行赶上。",
@@ -98,7 +98,7 @@ const fn advice(trouble: &OwnerTrouble) -> &'static str {
         OwnerTrouble::Failing { .. } => "查看 Operator 的日志。",
         OwnerTrouble::DeletionHangs { .. } => "如果要保留卷，请在这里删除它：这会移除无人负责的 finalizer。",
         OwnerTrouble::RestartIgnored { .. } => "从这里重启，并移除注解 middleware.maintenance.*。",
-        OwnerTrouble::UpdateStuck { .. } => "请在其软件包页面撤回，或发布该软件包。",
+        OwnerTrouble::UpdateStuck { .. } => "请在其软件包页面撤回，或发布并启用该软件包。",
         OwnerTrouble::VolumeSizeIgnored { .. } => "声明卷的实际大小。",
         OwnerTrouble::DefaultPassword { opens: Some(false), .. } => "不要依赖它：它不起任何保护作用。请限制对客户端端口的访问。",
         OwnerTrouble::DefaultPassword { .. } => "设置自己的密码。",

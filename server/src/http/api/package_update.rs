@@ -57,10 +57,16 @@ pub(super) async fn update(
         let planned = services.plan_package_update(&cx, &name, Some(takes_back))?;
         return Ok((StatusCode::OK, Json(PackageUpdate::of(planned, "planned"))));
     }
+    // Afterwards a plan would describe the next change. An error is left to the change itself, which records it.
+    let planned = services.plan_package_update(&cx, &name, Some(takes_back));
     let confirmed = ConfirmedUpdate { takes_back, reason: &change.reason, seen: change.plan.as_deref() };
     let (status, state) = match services.update_package(&cx, &name, confirmed).await? {
         Settled::Done => (StatusCode::OK, "done"),
         Settled::Waiting => (StatusCode::ACCEPTED, "waiting"),
     };
-    Ok((status, Json(PackageUpdate::of(services.plan_package_update(&cx, &name, None)?, state))))
+    let mut done = planned?;
+    if takes_back {
+        done.to.clone_from(&done.from);
+    }
+    Ok((status, Json(PackageUpdate::of(done, state))))
 }

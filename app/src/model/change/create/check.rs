@@ -57,7 +57,14 @@ pub fn check(
     let storage = faults.take(Field::Storage, amount(&form.storage, LEAST_STORAGE));
     let storage_class = faults.take(Field::StorageClass, storage_class(form, cluster, driver));
     let volumes = faults.take(Field::Volumes, volumes(&form.volumes, driver));
-    let network_policy = faults.take(Field::NetworkPolicy, yes_or_no(&form.network_policy));
+    let network_policy = match form.network_policy.as_str() {
+        super::REQUIRED if driver.is_some_and(|driver| driver != DriverKind::StatefulSet) => {
+            Err(FieldFault::NotOffered { value: "true".into() })
+        }
+        super::REQUIRED => Ok(true),
+        typed => yes_or_no(typed),
+    };
+    let network_policy = faults.take(Field::NetworkPolicy, network_policy);
     let pods = faults.pods(form, driver);
     let spec = || {
         let version = version?;

@@ -92,7 +92,9 @@ fn mebibytes(amount: &str) -> Option<u32> {
 
 /// pravega's operator writes `skipACL=yes` whatever it is told (v0.2.15). Its fork takes the value from the object.
 fn skips(operator: &OwnerObject) -> bool {
-    text(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
+    // Only pravega's own operator reports this condition.
+    let is_pravegas = operator.body.status["conditions"].as_array().is_some_and(|all| all.iter().any(|one| one["type"] == "PodsReady"));
+    is_pravegas || text(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
 }
 
 /// What else it writes into `zoo.cfg`.

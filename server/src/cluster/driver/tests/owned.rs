@@ -145,13 +145,18 @@ fn pods_that_are_declared_and_not_made_are_told_by_their_fields() {
 fn pravegas_operator_has_no_acl_checked_unless_its_fork_is_told_otherwise() {
     let startup = |change: &dyn Fn(&mut Value)| seen(&under(vec![cluster(PRAVEGA_READY, change)], Some((PRAVEGA_SET, 3)))).unwrap().startup;
     let config = |config: Value| startup(&|value| value["spec"]["config"] = config.clone());
+    let fork = startup(&|value| {
+        value["spec"]["config"] = json!({"skipACL": "no"});
+        value["status"]["conditions"] = json!([]);
+    });
     let both = json!({"admin.snapshot.enabled": "false", "admin.restore.enabled": "false"});
     for (told, skipped, copies_open) in [
         (startup(&|_| {}), true, true),
         (config(json!({"additionalConfig": {"skipACL": "no"}})), true, true),
         (config(json!({"additionalConfig": both})), true, false),
         (config(json!({"skipACL": "yes"})), true, false),
-        (config(json!({"skipACL": "no"})), false, false),
+        (config(json!({"skipACL": "no"})), true, false),
+        (fork, false, false),
     ] {
         assert_eq!((told.acls_skipped, told.copies_open), (skipped.then_some(SkippedBy::Operator), copies_open));
     }

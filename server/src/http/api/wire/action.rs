@@ -1,6 +1,9 @@
 //! What actions are asked with: each body, with the reason for the audit and the plan that was read.
 
-use app::model::{create::CreateForm, plan::RestartBy};
+use app::model::{
+    create::{CreateForm, REQUIRED},
+    plan::RestartBy,
+};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -187,7 +190,7 @@ impl NewEnsemble {
             storage: or(&self.storage, usual.storage),
             storage_class: or(&self.storage_class, usual.storage_class),
             volumes: or(&self.volumes, usual.volumes),
-            network_policy: self.network_policy.map_or(usual.network_policy, |wished| if wished { "yes" } else { "no" }.into()),
+            network_policy: self.network_policy.map_or(usual.network_policy, |wished| if wished { REQUIRED } else { "no" }.into()),
             node_selector: or(&self.node_selector, usual.node_selector),
             tolerations: or(&self.tolerations, usual.tolerations),
             anti_affinity: or(&self.anti_affinity, usual.anti_affinity),

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{OperatorFacts, OperatorSpec, watched};
+use super::{OperatorFacts, OperatorRow, OperatorSpec, watched};
 
 /// An operator that acts already where a new one would.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -11,6 +11,9 @@ pub struct ActsToo {
     pub operator: String,
     /// Where both would act; none for all namespaces.
     pub namespaces: Vec<String>,
+    /// Whether its pods run in the same namespace. Operators there share one lock whatever they watch, so only one of them acts.
+    #[serde(default)]
+    pub shares_lock: bool,
 }
 
 impl OperatorFacts {
@@ -18,7 +21,12 @@ impl OperatorFacts {
     pub(super) fn beside(&self, spec: &OperatorSpec) -> Vec<ActsToo> {
         let wanted = watched(spec.watch.as_deref().unwrap_or_default());
         let there = self.operators.iter().filter(|row| !row.is_leaving);
-        there.filter_map(|row| Some(ActsToo { operator: row.full(), namespaces: both(&wanted, &row.watches)? })).collect()
+        let conflict = |row: &OperatorRow| {
+            let shares_lock = row.namespace == spec.namespace;
+            let namespaces = both(&wanted, &row.watches).or_else(|| shares_lock.then(|| row.watches.clone()))?;
+            Some(ActsToo { operator: row.full(), namespaces, shares_lock })
+        };
+        there.filter_map(conflict).collect()
     }
 }
 

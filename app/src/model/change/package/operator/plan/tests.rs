@@ -188,3 +188,10 @@ fn a_second_one_for_the_same_namespace_is_named_with_where_both_would_act() {
     assert_eq!(beside(Some("orders,shop"), vec![row("a", &["shop", "cart"]), row("b", &["cart"])]), named("shop"));
     assert_eq!(beside(None, vec![OperatorRow { is_leaving: true, ..row("a", &[]) }]), []);
 }
+
+#[test]
+fn operator_in_the_same_namespace_is_named_whatever_it_watches() {
+    let spec = OperatorSpec { namespace: "middleware-operator".into(), watch: Some("lab".into()), ..spec() };
+    let plan = OperatorPlan::create(&OperatorFacts { operators: vec![row("a", &["shop"])], ..facts() }, &spec);
+    assert!(matches!(plan.beside[..], [ActsToo { shares_lock: true, .. }]), "{:?}", plan.beside);
+}
