@@ -7,6 +7,7 @@ mod counters;
 mod editor;
 mod files;
 mod null_data;
+mod state_machine;
 mod trees;
 mod undo;
 mod writes;

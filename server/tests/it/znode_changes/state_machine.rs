@@ -1,0 +1,185 @@
+//! Random changes, undos and imports beside another client, against a model of the tree. kazoo judges the result.
+
+use std::collections::BTreeMap;
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use proptest::{
+    prelude::*,
+    strategy::ValueTree,
+    test_runner::{Config, RngSeed, TestRunner},
+};
+
+use super::*;
+
+const NAMES: [&str; 8] = ["a", "a ", " a", "A", "é", "e\u{301}", "%2F+&#?", ".x"];
+const ACLS: [&[&str]; 3] = [&["world:anyone:cdrwa"], &["world:anyone:cdrwa", "ip:10.0.0.0/8:r"], &["world:anyone:cdrwa", "ip:10.1.1.1:"]];
+const READ_TREE: &str = "import base64
+def letters(a): return ''.join(l for l, bit in zip('cdrwa', [4, 8, 1, 2, 16]) if a.perms & bit)
+def walk(p):
+    data = zk.get(p)[0]
+    acl = [f'{a.id.scheme}:{a.id.id}:{letters(a)}' for a in zk.get_acls(p)[0]]
+    result[p[len(root):]] = [None if data is None else base64.b64encode(data).decode(), acl]
+    for child in zk.get_children(p): walk(f'{p}/{child}')
+result = {}
+walk(root)";
+
+/// Data in Base64, or null, and the ACL, by the path below the test's root.
+type Model = BTreeMap<String, (Option<String>, &'static [&'static str])>;
+
+#[derive(Clone, Debug)]
+enum Action {
+    Create,
+    Write,
+    Delete,
+    Copy,
+    Move,
+    Undo,
+    /// Another client writes.
+    Foreign,
+}
+
+#[derive(Clone, Debug)]
+struct Step {
+    action: Action,
+    znode: prop::sample::Index,
+    name: &'static str,
+    data: Option<Vec<u8>>,
+    acl: &'static [&'static str],
+}
+
+fn steps(seed: u64) -> Vec<Step> {
+    use Action::*;
+    let texts = prop::sample::select(&["", "2", "\n2", "a\r\nb\r", " ", "\u{feff}词"][..]).prop_map(|text| text.as_bytes().to_vec());
+    let data = prop::option::weighted(0.85, prop_oneof![texts, prop::collection::vec(any::<u8>(), 0..20)]);
+    let actions = prop::sample::select(vec![Create, Create, Create, Write, Delete, Copy, Move, Undo, Undo, Foreign]);
+    let step = (actions, any::<prop::sample::Index>(), prop::sample::select(&NAMES[..]), data, prop::sample::select(&ACLS[..]))
+        .prop_map(|(action, znode, name, data, acl)| Step { action, znode, name, data, acl });
+    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
+    prop::collection::vec(step, 120).new_tree(&mut runner).unwrap().current()
+}
+
+fn subtree(model: &Model, root: &str) -> Model {
+    model
+        .iter()
+        .filter(|(path, _)| format!("{path}/").starts_with(&format!("{root}/")))
+        .map(|(path, znode)| (path.clone(), znode.clone()))
+        .collect()
+}
+
+/// The last change, with the model before and after it.
+struct Change {
+    answer: Value,
+    before: Model,
+    after: Model,
+}
+
+struct Machine {
+    desk: Desk,
+    other: Client,
+    model: Model,
+    last: Option<Change>,
+    /// What the other client wrote since the last change.
+    foreign: Vec<String>,
+    undone: u32,
+}
+
+impl Machine {
+    async fn take(&mut self, step: &Step) {
+        let path = self.model.keys().nth(step.znode.index(self.model.len())).unwrap().clone();
+        let before = self.model.clone();
+        let data = step.data.as_ref().map(|bytes| STANDARD.encode(bytes));
+        let mut body = data.as_ref().map_or_else(|| json!({ "null": true }), |base64| json!({ "base64": base64 }));
+        body["path"] = self.desk.at(&path).into();
+        let new = format!("{}/{}", if matches!(step.action, Action::Create) { &path } else { "/t" }, step.name);
+        let tree = subtree(&self.model, &path);
+        let verb = match step.action {
+            Action::Undo => return self.undo().await,
+            Action::Foreign => return self.write_as_other(path).await,
+            Action::Create if !self.model.contains_key(&new) => {
+                body["path"] = self.desk.at(&new).into();
+                body["acl"] = json!(step.acl);
+                self.model.insert(new, (data, step.acl));
+                "create"
+            }
+            Action::Write if data.is_some() && self.model[&path].0 != data => {
+                self.other.sync("/").await.unwrap();
+                body["version"] = self.other.check_stat(&self.desk.at(&path)).await.unwrap().unwrap().version.into();
+                self.model.get_mut(&path).unwrap().0 = data;
+                "write"
+            }
+            Action::Delete if path != "/t" => {
+                body = json!({ "path": body["path"], "below": tree.len() });
+                self.model.retain(|path, _| !tree.contains_key(path));
+                "delete"
+            }
+            Action::Copy | Action::Move if path != "/t" && !self.model.contains_key(&new) => {
+                body = json!({ "path": body["path"], "to": self.desk.at(&new) });
+                let is_move = matches!(step.action, Action::Move);
+                self.model.retain(|path, _| !is_move || !tree.contains_key(path));
+                self.model.extend(tree.into_iter().map(|(old, znode)| (old.replacen(&path, &new, 1), znode)));
+                if is_move { "move" } else { "copy" }
+            }
+            _ => return,
+        };
+        self.last = Some(Change { answer: self.desk.done(verb, body).await, before, after: self.model.clone() });
+        self.foreign.clear();
+    }
+
+    async fn write_as_other(&mut self, path: String) {
+        self.other.sync("/").await.unwrap();
+        self.other.set_data(&self.desk.at(&path), b"theirs", None).await.unwrap();
+        self.model.get_mut(&path).unwrap().0 = Some(STANDARD.encode("theirs"));
+        self.foreign.push(path);
+    }
+
+    /// It must succeed unless the other client wrote to a znode of the change, and then it must change nothing.
+    async fn undo(&mut self) {
+        let Some(Change { answer, before, after }) = self.last.take() else { return };
+        let touched: Vec<&String> = before.keys().chain(after.keys()).filter(|path| before.get(*path) != after.get(*path)).collect();
+        let is_superseded = self.foreign.iter().any(|path| touched.contains(&path));
+        let (status, said) = self.desk.undo(&answer).await;
+        assert_eq!(status, if is_superseded { 409 } else { 200 }, "{said}");
+        if !is_superseded {
+            self.undone += 1;
+            self.model.retain(|path, _| !touched.contains(&path));
+            self.model.extend(before.iter().filter(|(path, _)| touched.contains(path)).map(|(path, znode)| (path.clone(), znode.clone())));
+        }
+    }
+
+    async fn assert_tree(&self, at: &str) {
+        let mut tree = self.desk.kazoo(&[READ_TREE]).await;
+        tree.as_object_mut().unwrap().retain(|path, _| format!("{path}/").starts_with(&format!("{at}/")));
+        let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", at, 1), znode.clone())).collect();
+        assert_eq!(tree, json!(expected));
+    }
+}
+
+/// Another seed: `MENAGERIE_SEED=7`.
+#[tokio::test(flavor = "multi_thread")]
+async fn random_changes_leave_the_tree_that_the_model_has() {
+    let seed = std::env::var("MENAGERIE_SEED").map_or(36, |seed| seed.parse().unwrap());
+    let desk = Desk::new("machine").await;
+    desk.plant("/t", b"").await;
+    let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);
+    let mut machine = Machine { other: desk.other().await, desk, model, last: None, foreign: Vec::new(), undone: 0 };
+
+    for (round, steps) in steps(seed).chunks(40).enumerate() {
+        for step in steps {
+            machine.take(step).await;
+        }
+        machine.assert_tree("/t").await;
+
+        let (desk, folder) = (&machine.desk, tempfile::tempdir().unwrap());
+        let (source, copy) = (folder.path().join("export"), format!("/copy-{round}"));
+        let source_path = source.to_str().unwrap();
+        if round % 2 == 0 {
+            std::fs::write(&source, desk.command("export", &[&desk.at("/t")]).await.1).unwrap();
+        } else {
+            assert_eq!(desk.command("export", &[&desk.at("/t"), "--to", source_path]).await.0, 0);
+        }
+        let (code, said) = desk.command("import", &[source_path, "--under", &desk.at(&copy), "--reason", "x"]).await;
+        assert_eq!(code, 0, "{said}");
+        machine.assert_tree(&copy).await;
+    }
+    assert!(machine.undone > 0);
+}
