@@ -47,21 +47,23 @@ fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -
     Ok(server.build())
 }
 
-/// The library gives up at the first refused recipient, so each gets a try of their own then. One that accepts makes it a success.
+/// The library gives up at the first refused recipient, so each gets a try of their own then. One that accepts makes it a success, unless another may still.
 async fn deliver(server: &Transport, mail: &lettre::Message) -> Result<(), DeliveryFault> {
     let (envelope, text) = (mail.envelope(), mail.formatted());
     let Err(error) = server.send_raw(envelope, &text).await else { return Ok(()) };
     let mut delivered = Err(fault(&error));
+    let mut deferred = None;
     if error.status().is_some() && envelope.to().len() > 1 {
         for recipient in envelope.to() {
             let one = Envelope::new(envelope.from().cloned(), vec![recipient.clone()]).map_err(|_| DeliveryFault::Misconfigured)?;
             match server.send_raw(&one, &text).await {
                 Ok(_) => delivered = Ok(()),
+                Err(error) if !error.is_permanent() => deferred = Some(fault(&error)),
                 Err(error) => tracing::warn!(%recipient, "could not send an e-mail: {error}"),
             }
         }
     }
-    delivered
+    deferred.map_or(delivered, Err)
 }
 
 fn mail(message: &Message<'_>) -> Option<lettre::Message> {
