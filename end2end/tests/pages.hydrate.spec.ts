@@ -38,6 +38,8 @@ const pages = {
   operator: '/packages/beta/operator',
   restart: '/ensembles/beta/payments/zk-payments/restart',
   scale: '/ensembles/beta/payments/zk-payments/scale',
+  'scale down': '/ensembles/beta/shop/zk-shop/scale?to=1',
+  'restart with a fault': '/ensembles/beta/inventory/zk-inventory/restart',
   delete: '/ensembles/beta/payments/zk-payments/delete?volumes=delete',
   stop: '/ensembles/beta/payments/zk-payments/stop',
   start: '/ensembles/beta/payments/zk-payments/start',

@@ -62,3 +62,20 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await submit(page, 'Delete');
   await expect(page.getByRole('main')).toContainText(`Deleted /${parent}`);
 });
+
+test('a gzipped export of another tool is imported, and a snapshot is refused', async ({ page }) => {
+  const to = `/imported-${Date.now()}`;
+  const check = async (sample: string): Promise<void> => {
+    await page.locator('#file').setInputFiles(`../server/tests/samples/import/${sample}`);
+    await page.getByLabel('Import to').fill(to);
+    await page.getByRole('button', { name: 'Check' }).click();
+  };
+  await page.goto(znodes);
+  await choose(page, 'Import');
+  await check('snapshot.a');
+  await expect(page.getByRole('main')).toContainText('This is a ZooKeeper snapshot');
+  await check('zoonavigator-export.gz');
+  await submit(page, 'Import 3 znodes');
+  await expect(page.locator('#znode')).toHaveText(to);
+  expect((await bytes(page, `${to}/currency`)).toString()).toBe('EUR');
+});
