@@ -3,6 +3,7 @@
 mod counters_behind;
 mod differences;
 mod ensemble_title;
+mod finding_shape;
 mod forbidden;
 mod log_line;
 mod operation_chip;
@@ -19,6 +20,7 @@ mod zxid;
 pub use counters_behind::counters_behind;
 pub use differences::Differences;
 pub use ensemble_title::{EnsembleHeading, EnsembleTitle};
+pub use finding_shape::finding_shape;
 pub use forbidden::Forbidden;
 pub use log_line::LogLine;
 pub use operation_chip::OperationChip;

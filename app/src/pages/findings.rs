@@ -11,10 +11,10 @@ use crate::{
         Timestamp,
         findings::{FindingGroup, FindingsPage, Found},
     },
-    parts::PageTitle,
+    parts::{PageTitle, finding_shape},
     routes, server_fns,
     state::{follow_panel, use_returned},
-    ui::{Empty, IconName, Loaded, Mark, ReturnedProblem, Shape, drawn},
+    ui::{Empty, IconName, Loaded, Mark, ReturnedProblem, drawn},
     words::words,
 };
 
@@ -59,8 +59,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let rest = u64::from(group.ensembles).saturating_sub(listed);
     let open: Vec<_> = group.found.iter().filter(|found| found.can_accept).map(|found| found.ensemble.clone()).collect();
     let rows = group.found.into_iter().map(|found| row(found, advice, now)).collect_view();
-    let shape = Shape::from(first.severity());
-    let shape = if shape == Shape::Ok { Shape::Warn } else { shape };
+    let shape = finding_shape(&first);
     Some(view! {
         <section class="panel" aria-labelledby=kind>
             <header>

@@ -8,7 +8,7 @@ mod member;
 mod totals;
 mod voters;
 
-use app::model::{EnsembleStatus, Health, Member, MemberState, Strip, Timestamp, member::Srvr};
+use app::model::{Cell, EnsembleStatus, Health, Member, MemberState, Strip, Timestamp, finding::Finding, member::Srvr};
 
 pub(super) use elsewhere::named as named_elsewhere;
 pub(super) use leader::claims;
@@ -59,6 +59,7 @@ pub fn project(
 
     let unseen = leader::is_followed_unseen(&sights, previous, now);
     let findings = findings::of(observed, &sights, told, (leader, unseen), silent_since, now);
+    draw_faulty_as_down(&mut sights, &findings);
     let standing = Standing::of(&sights, (leader.is_some(), unseen), weights.as_ref());
     let stopped = observed.stopped.is_some() && observed.replicas == 0;
     let health = verdict::of(stopped, &standing, &findings);
@@ -125,6 +126,16 @@ const fn lost(state: MemberState) -> bool {
 fn draw(sights: &mut [Sight<'_>], led: bool) {
     for Sight { member, .. } in sights {
         member.cell = member::cell(member, led);
+    }
+}
+
+/// A member with a lasting fault isn't on its way back, whatever its pod does at the moment.
+fn draw_faulty_as_down(sights: &mut [Sight<'_>], findings: &[Finding]) {
+    for Sight { member, .. } in sights.iter_mut().filter(|sight| !sight.member.state.serves()) {
+        let is_its_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_pass() && members.contains(&member.myid));
+        if findings.iter().any(is_its_fault) {
+            member.cell = Cell::Down;
+        }
     }
 }
 

@@ -7,8 +7,9 @@ use crate::{
     model::{
         EnsembleName, EnsemblePage, Health, ServerFault, action::ActionKind, finding::Finding, owner_trouble::OwnerTrouble, page::LogQuery,
     },
+    parts::finding_shape,
     routes,
-    ui::{Icon, IconName, Mark, Panel, Shape, drawn},
+    ui::{Icon, IconName, Mark, Panel, drawn},
     words::words,
 };
 
@@ -87,11 +88,7 @@ fn row(
     now: crate::model::Timestamp,
 ) -> impl IntoView + use<> {
     let w = &words().finding;
-    let shape = match (finding, finding.severity()) {
-        (Finding::MemberDown { .. } | Finding::ImageGone { .. } | Finding::ObjectMissing { .. } | Finding::Faulty { .. }, _) => Shape::Down,
-        (_, Health::Serves) => Shape::Warn,
-        (_, health) => Shape::from(health),
-    };
+    let shape = finding_shape(finding);
     let repairs = offered.repair && is_left_by_a_change(finding);
     let way_out = match finding {
         _ if repairs => Some((routes::repair(name), (words().plan.title_of)(ActionKind::Repair))),

@@ -290,7 +290,7 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::NotInVotingView { .. } => "scale to the target size.",
         Finding::LeaderUnseen => "check the other voters where they run; don't change anything here.",
         Finding::VotersUnwanted { .. } => "set the replicas back to the configured number.",
-        Finding::NoLeader => "wait a few seconds, then bring lost voters back.",
+        Finding::NoLeader => "bring lost voters back. If all of them run and this lasts, read their logs.",
         Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",
         Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",

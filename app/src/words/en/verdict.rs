@@ -91,6 +91,7 @@ fn safe(status: &EnsembleStatus) -> String {
         Health::NoQuorum => format!("bring back {}, with the same volume.", one_of(&lost)),
         _ if !lost.is_empty() => format!("bring {} back.", one_of(&lost)),
         Health::Serves if status.quorum.voters == 1 && status.layout == Layout::Menagerie => "scale to 3 for redundancy.".into(),
+        Health::Serves if !status.findings.is_empty() => "read the findings.".into(),
         Health::Serves => "no action needed.".into(),
         _ if status.lacks_heap() => "raise the heap in the pod template.".into(),
         _ => "wait until all members have caught up.".into(),

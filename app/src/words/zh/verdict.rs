@@ -93,6 +93,7 @@ fn safe(status: &EnsembleStatus) -> String {
         Health::NoQuorum => format!("恢复{}，并让它们各自使用原来的卷。", one_of(&lost)),
         _ if !lost.is_empty() => format!("恢复{}。", one_of(&lost)),
         Health::Serves if status.quorum.voters == 1 && status.layout == Layout::Menagerie => "扩容到 3 个，才能承受一次故障。".into(),
+        Health::Serves if !status.findings.is_empty() => "查看“问题”。".into(),
         Health::Serves => "无需任何操作。".into(),
         _ if status.lacks_heap() => "在 Pod 模板中调大堆内存。".into(),
         _ => "等待所有成员追上。".into(),

@@ -1,0 +1,15 @@
+//! The mark of a finding, the same on every page.
+
+use crate::{
+    model::{Health, finding::Finding},
+    ui::Shape,
+};
+
+/// A finding is never drawn as healthy.
+pub fn finding_shape(finding: &Finding) -> Shape {
+    match (finding, finding.severity()) {
+        (Finding::MemberDown { .. } | Finding::ImageGone { .. } | Finding::ObjectMissing { .. } | Finding::Faulty { .. }, _) => Shape::Down,
+        (_, Health::Serves) => Shape::Warn,
+        (_, health) => Shape::from(health),
+    }
+}
