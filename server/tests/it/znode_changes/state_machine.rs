@@ -11,6 +11,7 @@ use proptest::{
 
 use super::*;
 
+const SEED: u64 = 36;
 const NAMES: [&str; 8] = ["a", "a ", " a", "A", "é", "e\u{301}", "%2F+&#?", ".x"];
 const ACLS: [&[&str]; 3] = [&["world:anyone:cdrwa"], &["world:anyone:cdrwa", "ip:10.0.0.0/8:r"], &["world:anyone:cdrwa", "ip:10.1.1.1:"]];
 const READ_TREE: &str = "import base64
@@ -154,16 +155,14 @@ impl Machine {
     }
 }
 
-/// Another seed: `MENAGERIE_SEED=7`.
 #[tokio::test(flavor = "multi_thread")]
 async fn random_changes_leave_the_tree_that_the_model_has() {
-    let seed = std::env::var("MENAGERIE_SEED").map_or(36, |seed| seed.parse().unwrap());
     let desk = Desk::new("machine").await;
     desk.plant("/t", b"").await;
     let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);
     let mut machine = Machine { other: desk.other().await, desk, model, last: None, foreign: Vec::new(), undone: 0 };
 
-    for (round, steps) in steps(seed).chunks(40).enumerate() {
+    for (round, steps) in steps(SEED).chunks(40).enumerate() {
         for step in steps {
             machine.take(step).await;
         }
