@@ -104,7 +104,9 @@ async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_re
         !page.lacks_prometheus
     })
     .await;
-    assert_eq!(prometheus.get("/api/v1/rules").await["data"]["groups"][0]["rules"].as_array().unwrap().len(), Rule::ALL.len());
+    let rules = prometheus.get("/api/v1/rules").await["data"]["groups"][0]["rules"].take();
+    assert_eq!(rules.as_array().unwrap().len(), Rule::ALL.len() + 1);
+    assert_eq!(rules[Rule::ALL.len()]["name"], "MenagerieDown");
     drop(prometheus);
     assert!(services.open_timeline(&admin(), &name, &week).await.unwrap().lacks_prometheus);
 }
