@@ -21,7 +21,7 @@ use tokio::{
 };
 use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 
-use super::{identity::Identity, null_data::Relay, request_limit::RequestLimit};
+use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
 /// A session that nobody used for so long is closed.
 const IDLE: Duration = Duration::from_secs(60);

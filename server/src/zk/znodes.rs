@@ -19,7 +19,7 @@ use futures::future::join_all;
 use tokio::time::timeout;
 use zookeeper_client::Error;
 
-use super::{null_data, session::Session};
+use super::{relay, session::Session};
 pub use cache::{Names, NamesCache};
 pub use many::Answer;
 pub use sequence::Counter;
@@ -111,7 +111,7 @@ impl Session {
 
     /// A znode's data, `None` if it is null, with the stat that belongs to it.
     pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
-        answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (null_data::from_wire(data, &stat), convert::stat(&stat)))
+        answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
     }
 
     /// A znode's ACL with its digests, as far as the server tells them: never for a person, and for the log neither.

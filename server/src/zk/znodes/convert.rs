@@ -18,7 +18,7 @@ pub fn stat(stat: &ClientStat) -> Stat {
         cversion: stat.cversion,
         aversion: stat.aversion,
         ephemeral_owner: owner,
-        // See `null_data`.
+        // See `relay`.
         data_length: stat.data_length.max(0),
         num_children: stat.num_children,
     }

@@ -11,7 +11,7 @@ use tokio::time::timeout;
 use zookeeper_client::{Error, MultiReadResult};
 
 use super::{ReadError, convert, meaning};
-use crate::zk::{null_data, session::Session};
+use crate::zk::{relay, session::Session};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(15);
@@ -103,7 +103,7 @@ impl Session {
 
 fn answer(result: MultiReadResult) -> Result<Answer, ReadError> {
     match result {
-        MultiReadResult::Data { data, stat } => Ok(Answer::Data(null_data::from_wire(data, &stat), convert::stat(&stat))),
+        MultiReadResult::Data { data, stat } => Ok(Answer::Data(relay::from_wire(data, &stat), convert::stat(&stat))),
         MultiReadResult::Children { children } => Ok(Answer::Children(children)),
         MultiReadResult::Error { err: Error::NoAuth } => Ok(Answer::Denied),
         MultiReadResult::Error { err: Error::NoNode } => Ok(Answer::Gone),

@@ -14,7 +14,7 @@ use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
 
 use super::{ReadError, base64_text, convert, meaning};
-use crate::zk::{null_data::to_wire, session::Session};
+use crate::zk::{relay::to_wire, session::Session};
 
 /// The time for one transaction.
 const LIMIT: Duration = Duration::from_secs(15);
