@@ -1,7 +1,9 @@
-//! Keeps null data apart from empty data. zookeeper-client 0.11 reads both as empty, and can't write null.
+//! A relay on loopback that each session goes through. It makes up for two things that zookeeper-client 0.11 lacks, and passes everything else.
 //!
-//! Each session goes through a [`Relay`] on loopback, which makes two changes. In a request, a random placeholder becomes null. In a reply with
-//! null data, the stat gets the length -1. Everything else passes as it is.
+//! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null. In a reply with null data,
+//!   the stat gets the length -1.
+//! - **A limit on replies.** Nobody knows the sizes of znodes before a multi-read, and the library would hold a reply of any size twice. Data beyond
+//!   a [`DataBudget`] is left out, while the stat keeps its length.
 
 use std::{
     collections::HashMap,
@@ -12,7 +14,7 @@ use std::{
 
 use regex::bytes::{NoExpand, Regex};
 use tokio::{
-    io::{AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
+    io::{AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink},
     net::{TcpListener, TcpStream},
 };
 use tokio_util::task::AbortOnDropHandle;
@@ -33,6 +35,8 @@ const DATA_LENGTH_IN_STAT: usize = 52;
 /// Far above any request of Menagerie's.
 const MAX_REQUEST_BYTES: usize = 32 << 20;
 const BUFFER_BYTES: usize = 64 << 10;
+/// The data in one reply, unless its first znode alone has more.
+pub const MAX_REPLY_DATA_BYTES: usize = 1 << 20;
 
 static PLACEHOLDER: LazyLock<String> = LazyLock::new(|| hex::encode(rand::random::<[u8; 16]>()));
 /// Finds the placeholder with its length of 32 before it.
@@ -47,6 +51,29 @@ pub fn to_wire(data: Option<&[u8]>) -> &[u8] {
 /// Returns the data that the library read; `None` for null.
 pub fn from_wire(data: Vec<u8>, stat: &Stat) -> Option<Vec<u8>> {
     (stat.data_length != NULL).then_some(data)
+}
+
+/// Whether the data that belongs to this stat was left out of the reply.
+pub const fn is_omitted(data: &[u8], stat: &Stat) -> bool {
+    data.is_empty() && stat.data_length > 0
+}
+
+/// Decides which data one reply carries. The first always fits, so a reader that asks again makes progress.
+#[derive(Default)]
+pub struct DataBudget {
+    used_bytes: usize,
+}
+
+impl DataBudget {
+    /// Takes data of this length from the budget, if it fits.
+    pub fn admits(&mut self, length: i32) -> bool {
+        let bytes = usize::try_from(length).unwrap_or(0);
+        let fits = bytes == 0 || self.used_bytes == 0 || self.used_bytes + bytes <= MAX_REPLY_DATA_BYTES;
+        if fits {
+            self.used_bytes += bytes;
+        }
+        fits
+    }
 }
 
 /// A listener on loopback that leads to one server. Open connections outlive it, so that a client can still close its session.
@@ -123,40 +150,54 @@ async fn forward_replies(
     loop {
         let length = from.read_u32().await?;
         let xid = from.read_i32().await?;
-        to.write_u32(length).await?;
-        to.write_i32(xid).await?;
-        let mut reply = Frame { from: (&mut from).take(u64::from(length.saturating_sub(4))), to: &mut to };
+        let body = (&mut from).take(u64::from(length.saturating_sub(4)));
         let operation = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
-        if let Some(operation) = operation {
-            reply.mark_nulls(operation).await?;
+        if operation == Some(MULTI_READ) && length as usize > MAX_REPLY_DATA_BYTES {
+            // The length comes first, and is known only at the end.
+            let mut shortened = xid.to_be_bytes().to_vec();
+            Frame { from: body, to: &mut shortened }.pass_reply(operation).await?;
+            to.write_u32(shortened.len() as u32).await?;
+            to.write_all(&shortened).await?;
+        } else {
+            to.write_u32(length).await?;
+            to.write_i32(xid).await?;
+            Frame { from: body, to: &mut to }.pass_reply(operation).await?;
         }
-        reply.pass(u64::MAX).await?;
         if !has_whole_frame(from.buffer()) {
             to.flush().await?;
         }
     }
 }
 
-/// The rest of a reply. It streams through, so the relay holds none of it.
+/// The rest of a reply, as it streams through.
 struct Frame<R, W> {
     from: R,
     to: W,
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    async fn mark_nulls(&mut self, operation: i32) -> io::Result<()> {
+    /// Passes the whole reply. `operation` is that of its request, if it reads data.
+    async fn pass_reply(&mut self, operation: Option<i32>) -> io::Result<()> {
+        if let Some(operation) = operation {
+            self.pass_results(operation).await?;
+        }
+        self.pass(u64::MAX).await
+    }
+
+    async fn pass_results(&mut self, operation: i32) -> io::Result<()> {
+        let mut budget = DataBudget::default();
         let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
         if int_at(&header, 8) != Some(0) {
             return Ok(());
         }
         if operation == GET_DATA {
-            return self.pass_data_and_stat().await;
+            return self.pass_data_and_stat(&mut budget).await;
         }
         loop {
             let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
             match int_at(&header, 0) {
                 _ if header[4] != 0 => return Ok(()),
-                Some(GET_DATA) => self.pass_data_and_stat().await?,
+                Some(GET_DATA) => self.pass_data_and_stat(&mut budget).await?,
                 Some(GET_CHILDREN) => {
                     for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
                         self.pass_buffer().await?;
@@ -168,8 +209,16 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         }
     }
 
-    async fn pass_data_and_stat(&mut self) -> io::Result<()> {
-        let length = self.pass_buffer().await?;
+    async fn pass_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        let length = self.from.read_i32().await?;
+        let bytes = u64::try_from(length).unwrap_or(0);
+        if budget.admits(length) {
+            self.to.write_i32(length).await?;
+            self.pass(bytes).await?;
+        } else {
+            self.to.write_i32(0).await?;
+            copy_buf(&mut (&mut self.from).take(bytes), &mut sink()).await?;
+        }
         let mut stat = [0; STAT_BYTES];
         self.from.read_exact(&mut stat).await?;
         if length == NULL {
@@ -178,11 +227,10 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         self.to.write_all(&stat).await
     }
 
-    /// Passes a length and that many bytes, and returns the length.
-    async fn pass_buffer(&mut self) -> io::Result<i32> {
+    /// Passes a length and that many bytes.
+    async fn pass_buffer(&mut self) -> io::Result<()> {
         let length = i32::from_be_bytes(self.pass_array().await?);
-        self.pass(u64::try_from(length).unwrap_or(0)).await?;
-        Ok(length)
+        self.pass(u64::try_from(length).unwrap_or(0)).await
     }
 
     async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
@@ -238,10 +286,31 @@ mod tests {
         assert_eq!(received, set_data(&ints(&[NULL])));
     }
 
+    fn result(operation: i32, body: &[u8]) -> Vec<u8> {
+        [&ints(&[operation])[..], &[0], &ints(&[0]), body].concat()
+    }
+
+    fn data(data: &[u8], length: i32) -> Vec<u8> {
+        result(GET_DATA, &[data, &[7; 52], &ints(&[length]), &[7; 12]].concat())
+    }
+
+    #[tokio::test]
+    async fn large_multi_read_loses_data_beyond_the_budget_but_never_its_first() {
+        let reply = |znodes: &[(i32, i32)]| {
+            let znode = |&(sent, length): &(i32, i32)| data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length);
+            frame(&[&ints(&[9, 0, 0, 0]), &znodes.iter().flat_map(znode).collect::<Vec<_>>(), &ints(&[ERROR]), &[1], &ints(&[-1])])
+        };
+        for (lengths, kept) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
+            let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, MULTI_READ)])));
+            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            let expected: Vec<_> = kept.into_iter().zip(lengths).collect();
+            assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
+        }
+    }
+
     #[tokio::test]
     async fn only_the_stat_of_null_data_changes_however_a_reply_is_cut() {
-        let result = |operation: i32, body: &[u8]| [&ints(&[operation])[..], &[0], &ints(&[0]), body].concat();
-        let data = |data: &[u8], length: i32| result(GET_DATA, &[data, &[7; 52], &ints(&[length]), &[7; 12]].concat());
         let reply = |length_of_null: i32| {
             frame(&[
                 &ints(&[9, 0, 0, 0]),

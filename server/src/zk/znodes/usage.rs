@@ -18,7 +18,7 @@ use self::{
 };
 use super::{
     ReadError, Told,
-    many::{Answer, Read},
+    many::{Answer, Read, Reply},
 };
 use crate::zk::session::Session;
 
@@ -62,8 +62,8 @@ impl Measuring<'_> {
             let reads: Vec<Read> = now.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
             let answers = self.session.read_many(&reads, AT_ONCE).await?;
             for ((parent, _), answer) in now.iter().zip(answers) {
-                self.tally.is_partial |= matches!(answer, Answer::Denied);
-                if let Answer::Children(names) = answer {
+                self.tally.is_partial |= matches!(answer, Reply::Answer(Answer::Denied));
+                if let Reply::Answer(Answer::Children(names)) = answer {
                     self.tally.listed(&parent.path, &names);
                     level.extend(parent.children(names, each));
                 }

@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 use self::frontier::{Frontier, Round};
-use super::{ReadError, many::Answer};
+use super::{ReadError, many::Reply};
 use crate::zk::session::Session;
 
 /// Rounds under way, and requests in each; a busy ensemble gets one of one.
@@ -24,7 +24,7 @@ const UNCHECKED: Duration = Duration::from_millis(100);
 const FEWEST: usize = 2;
 const FIRST: usize = 8;
 const MOST: usize = 200;
-/// An answer has no limit of its own: this is what it should be at most.
+/// The data that a request aims at. The relay leaves out what exceeds twice as much.
 const ANSWER: usize = 512 << 10;
 
 /// A znode as a walk finds it.
@@ -71,7 +71,7 @@ pub struct Walk {
     pub slowed: bool,
 }
 
-type Answered = Result<(Round, Vec<Answer>), ReadError>;
+type Answered = Result<(Round, Vec<Reply>), ReadError>;
 
 struct Rounds {
     frontier: Frontier,
@@ -161,10 +161,8 @@ impl Rounds {
     }
 
     /// Fits the size of requests to that of the znodes.
-    fn fit(&mut self, answers: &[Answer]) {
-        let sizes = answers
-            .iter()
-            .filter_map(|answer| if let Answer::Data(data, _) = answer { Some(data.as_ref().map_or(0, Vec::len)) } else { None });
+    fn fit(&mut self, answers: &[Reply]) {
+        let sizes = answers.iter().filter_map(Reply::data_bytes);
         let (znodes, bytes) = sizes.fold((0, 1), |(znodes, bytes), size| (znodes + 1, bytes + size));
         // A few small znodes say little about the many below them.
         let trusted = self.each.max(znodes).min(MOST);

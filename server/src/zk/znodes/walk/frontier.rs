@@ -6,14 +6,22 @@ use std::{collections::VecDeque, vec};
 use app::model::znode::ZnodePath;
 
 use super::{
-    super::many::{Answer, Read},
+    super::many::{Answer, Read, Reply},
     Found, Step,
 };
+use crate::zk::relay::MAX_REPLY_DATA_BYTES;
 
 /// So many names in a list count as one read.
 const NAMES_A_READ: usize = 16;
-/// Behind so many bytes that wait for their turn nothing more is read.
-const AHEAD: usize = 8 << 20;
+/// A longer list is not read ahead, so that only those of the current path are held.
+const LISTED_ALONE: usize = 10_000;
+/// Behind so many bytes that wait for their turn nothing more is read, and large data that was read earlier is dropped.
+const AHEAD: usize = 4 << 20;
+const MIN_DROPPED_BYTES: usize = 1_000;
+/// Of a parent with more children than this, a sample is read first. A member builds each reply whole in its heap, so one request for hundreds of
+/// large znodes could exhaust that.
+const WIDE: usize = 32;
+const SAMPLE: usize = 2;
 
 #[derive(Default)]
 pub struct Frontier {
@@ -27,10 +35,33 @@ enum Slot {
     Known(Step),
     /// So many reads of the round with that number, which is under way.
     Asked { round: u64, reads: usize },
+    /// A znode whose data must be read again, with its size. Its children follow in slots of their own.
+    WithoutData(ZnodePath, usize),
+    /// The same, while the round with that number reads it.
+    AskedAgain(u64),
     /// The children of a znode, of which only the number is known.
     Unlisted(ZnodePath, usize),
     /// Children of which only the names are known; never none.
-    Unread(ZnodePath, vec::IntoIter<String>),
+    Unread(ZnodePath, vec::IntoIter<String>, ChildSize),
+}
+
+/// The size to expect of unread children.
+#[derive(Clone, Copy)]
+enum ChildSize {
+    Unsampled,
+    /// The slot before this one is the sample.
+    Sampling,
+    Bytes(usize),
+}
+
+impl Slot {
+    fn held_bytes(&self) -> usize {
+        match self {
+            Slot::Known(Step::Found(found)) => size_of::<Slot>() + found.path.as_str().len() + found.bytes().len(),
+            Slot::Known(Step::Denied(_)) => size_of::<Slot>(),
+            _ => 0,
+        }
+    }
 }
 
 /// Reads that are sent together.
@@ -51,7 +82,8 @@ impl Frontier {
     pub fn put_first(&mut self, parent: ZnodePath, mut names: Vec<String>) {
         if !names.is_empty() {
             names.sort_unstable();
-            self.slots.push_front(Slot::Unread(parent, names.into_iter()));
+            let size = if names.len() > WIDE { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
+            self.slots.push_front(Slot::Unread(parent, names.into_iter(), size));
         }
     }
 
@@ -62,27 +94,63 @@ impl Frontier {
     /// The steps before which nothing is unknown.
     pub fn take_ready(&mut self) -> Vec<Step> {
         let ready = self.slots.iter().take_while(|slot| matches!(slot, Slot::Known(_))).count();
-        self.slots.drain(..ready).filter_map(|slot| if let Slot::Known(step) = slot { Some(step) } else { None }).collect()
+        let steps = self.slots.drain(..ready).filter_map(|slot| if let Slot::Known(step) = slot { Some(step) } else { None }).collect();
+        self.drop_distant_data();
+        steps
+    }
+
+    /// Each level of a deep tree puts its znodes before those that were read ahead, which would otherwise pile up.
+    fn drop_distant_data(&mut self) {
+        let mut ahead = 0;
+        for slot in &mut self.slots {
+            if ahead < AHEAD {
+                ahead += slot.held_bytes();
+            } else if let Slot::Known(Step::Found(found)) = slot
+                && found.bytes().len() >= MIN_DROPPED_BYTES
+            {
+                *slot = Slot::WithoutData(found.path.clone(), found.bytes().len());
+            }
+        }
     }
 
     /// So many reads at most, of the first that no other round has; none where that would be too far ahead.
     pub fn begin(&mut self, mut left: usize) -> Round {
         self.rounds += 1;
-        let (round, mut reads, mut ahead, mut index) = (self.rounds, Vec::new(), 0, 0);
+        let round = self.rounds;
+        let mut reads = Vec::new();
+        let (mut ahead, mut expected_bytes, mut index) = (0, 0, 0);
         while left > 0
             && ahead < AHEAD
             && let Some(slot) = self.slots.get_mut(index)
         {
+            let free_bytes = MAX_REPLY_DATA_BYTES.saturating_sub(expected_bytes);
             match slot {
-                Slot::Known(step) => ahead += size_of::<Slot>() + if let Step::Found(found) = step { found.bytes().len() } else { 0 },
-                Slot::Asked { .. } => {}
+                Slot::Known(_) => ahead += slot.held_bytes(),
+                Slot::Asked { .. } | Slot::AskedAgain(_) | Slot::Unread(_, _, ChildSize::Sampling) => {}
+                Slot::WithoutData(_, bytes) | Slot::Unread(_, _, ChildSize::Bytes(bytes)) if *bytes > free_bytes && !reads.is_empty() => {
+                    break;
+                }
+                Slot::WithoutData(path, bytes) => {
+                    left -= 1;
+                    expected_bytes += *bytes;
+                    reads.push(Read::Data(path.clone()));
+                    *slot = Slot::AskedAgain(round);
+                }
+                Slot::Unlisted(_, children) if *children > LISTED_ALONE && index > 0 => break,
                 Slot::Unlisted(path, children) => {
                     left = left.saturating_sub(1 + *children / NAMES_A_READ);
                     reads.push(Read::Children(path.clone()));
                     *slot = Slot::Asked { round, reads: 1 };
                 }
-                Slot::Unread(parent, names) => {
-                    let taken = left.min(names.len());
+                Slot::Unread(parent, names, size) => {
+                    let taken = if let ChildSize::Bytes(bytes) = *size {
+                        let taken = left.min(names.len()).min(free_bytes.checked_div(bytes).unwrap_or(left).max(1));
+                        expected_bytes += taken * bytes;
+                        taken
+                    } else {
+                        *size = ChildSize::Sampling;
+                        left.min(SAMPLE)
+                    };
                     left -= taken;
                     reads.extend(names.by_ref().take(taken).map(|name| Read::Data(parent.child(&name))));
                     let asked = Slot::Asked { round, reads: taken };
@@ -94,16 +162,27 @@ impl Frontier {
         Round { reads, number: round }
     }
 
-    /// Puts an answer in the place of each read.
-    pub fn end(&mut self, ended: Round, answers: Vec<Answer>) {
-        let last = self.slots.iter().rposition(|slot| matches!(slot, Slot::Asked { round, .. } if *round == ended.number));
+    /// Puts a reply in the place of each read.
+    pub fn end(&mut self, ended: Round, replies: Vec<Reply>) {
+        let is_ended = |slot: &Slot| matches!(slot, Slot::Asked { round, .. } | Slot::AskedAgain(round) if *round == ended.number);
+        let last = self.slots.iter().rposition(is_ended);
         let touched: Vec<Slot> = self.slots.drain(..last.map_or(0, |last| last + 1)).collect();
-        let mut answered = ended.reads.into_iter().zip(answers).rev();
+        let mut answered = ended.reads.into_iter().zip(replies).rev();
         for slot in touched.into_iter().rev() {
             match slot {
-                Slot::Asked { round, reads } if round == ended.number => {
-                    for (Read::Data(path) | Read::Children(path), answer) in answered.by_ref().take(reads) {
-                        self.learn(path, answer);
+                Slot::Asked { reads, .. } if is_ended(&slot) => {
+                    let run: Vec<(Read, Reply)> = answered.by_ref().take(reads).collect();
+                    if let Some(Slot::Unread(_, _, size @ ChildSize::Sampling)) = self.slots.front_mut() {
+                        *size = ChildSize::Bytes(run.iter().filter_map(|(_, reply)| reply.data_bytes()).max().unwrap_or(0));
+                    }
+                    for (Read::Data(path) | Read::Children(path), reply) in run {
+                        self.expect_children(&path, &reply);
+                        self.learn(path, reply);
+                    }
+                }
+                Slot::AskedAgain(_) if is_ended(&slot) => {
+                    if let Some((Read::Data(path), reply)) = answered.next() {
+                        self.learn(path, reply);
                     }
                 }
                 other => self.slots.push_front(other),
@@ -111,17 +190,21 @@ impl Frontier {
         }
     }
 
-    fn learn(&mut self, path: ZnodePath, answer: Answer) {
-        match answer {
-            Answer::Data(data, stat) => {
-                if stat.num_children > 0 {
-                    self.slots.push_front(Slot::Unlisted(path.clone(), stat.num_children.unsigned_abs() as usize));
-                }
-                self.slots.push_front(Slot::Known(Step::Found(Found { path, stat, data })));
-            }
-            Answer::Children(names) => self.put_first(path, names),
-            Answer::Denied => self.slots.push_front(Slot::Known(Step::Denied(path))),
-            Answer::Gone => {}
+    fn expect_children(&mut self, path: &ZnodePath, reply: &Reply) {
+        if let Reply::Answer(Answer::Data(_, stat)) | Reply::Omitted(stat) = reply
+            && stat.num_children > 0
+        {
+            self.slots.push_front(Slot::Unlisted(path.clone(), stat.num_children.unsigned_abs() as usize));
+        }
+    }
+
+    fn learn(&mut self, path: ZnodePath, reply: Reply) {
+        match reply {
+            Reply::Omitted(stat) => self.slots.push_front(Slot::WithoutData(path, stat.data_length.unsigned_abs() as usize)),
+            Reply::Answer(Answer::Data(data, stat)) => self.slots.push_front(Slot::Known(Step::Found(Found { path, stat, data }))),
+            Reply::Answer(Answer::Children(names)) => self.put_first(path, names),
+            Reply::Answer(Answer::Denied) => self.slots.push_front(Slot::Known(Step::Denied(path))),
+            Reply::Answer(Answer::Gone) => {}
         }
     }
 }

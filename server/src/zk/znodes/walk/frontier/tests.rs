@@ -1,12 +1,23 @@
 use super::{super::super::convert, *};
+use crate::zk::relay::DataBudget;
 
 const ROUND: usize = 200;
 
-/// Walks a tree with so many children a znode at each depth: its paths, the rounds, and the most that was held.
-fn walked(shape: &[usize], at_once: usize) -> (Vec<ZnodePath>, usize, usize) {
-    let answer = |read: &Read| {
+#[derive(Default)]
+struct Walked {
+    paths: Vec<ZnodePath>,
+    rounds: usize,
+    most_slots: usize,
+    most_bytes: usize,
+    /// The data that a member would have put into its largest reply.
+    largest_reply: usize,
+}
+
+/// Walks a tree with so many children per znode at each depth.
+fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Walked {
+    let reply = |read: &Read, budget: &mut DataBudget| {
         let children = shape.get(read.path().depth()).copied().unwrap_or_default();
-        let stat = zookeeper_client::Stat {
+        let stat = convert::stat(&zookeeper_client::Stat {
             czxid: 1,
             mzxid: 1,
             pzxid: 1,
@@ -16,35 +27,67 @@ fn walked(shape: &[usize], at_once: usize) -> (Vec<ZnodePath>, usize, usize) {
             cversion: 0,
             aversion: 0,
             ephemeral_owner: 0,
-            data_length: 0,
+            data_length: size_of(read.path()) as i32,
             num_children: children as i32,
-        };
+        });
         match read {
-            Read::Data(_) => Answer::Data(None, convert::stat(&stat)),
-            Read::Children(_) => Answer::Children((0..children).rev().map(|name| name.to_string()).collect()),
+            Read::Data(path) if budget.admits(stat.data_length) => Reply::Answer(Answer::Data(Some(vec![0; size_of(path)]), stat)),
+            Read::Data(_) => Reply::Omitted(stat),
+            Read::Children(_) => Reply::Answer(Answer::Children((0..children).rev().map(|name| name.to_string()).collect())),
         }
     };
-    let (mut frontier, mut paths, mut rounds, mut held) = (Frontier::at(&ZnodePath::root()), Vec::new(), 0, 0);
+    let (mut frontier, mut walked) = (Frontier::at(&ZnodePath::root()), Walked::default());
     let mut under_way = VecDeque::new();
     while !frontier.is_empty() {
         under_way.extend((under_way.len()..at_once).map(|_| frontier.begin(ROUND)).filter(|round| !round.reads.is_empty()));
         let round = under_way.pop_front().unwrap();
         assert!((1..=ROUND).contains(&round.reads.len()));
-        let answers = round.reads.iter().map(answer).collect();
-        frontier.end(round, answers);
-        (rounds, held) = (rounds + 1, held.max(frontier.slots.len()));
-        paths.extend(frontier.take_ready().iter().map(|step| step.path().clone()));
+        let mut budget = DataBudget::default();
+        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, &mut budget)).collect();
+        walked.largest_reply = walked.largest_reply.max(replies.iter().filter_map(Reply::data_bytes).sum());
+        frontier.end(round, replies);
+        walked.rounds += 1;
+        walked.most_slots = walked.most_slots.max(frontier.slots.len());
+        walked.most_bytes = walked.most_bytes.max(frontier.slots.iter().map(Slot::held_bytes).sum());
+        for step in frontier.take_ready() {
+            assert!(matches!(&step, Step::Found(found) if found.bytes().len() == size_of(&found.path)));
+            walked.paths.push(step.path().clone());
+        }
     }
-    (paths, rounds, held)
+    assert!(walked.paths.is_sorted_by(|one, other| one.as_str().split('/').lt(other.as_str().split('/'))), "{shape:?}");
+    walked
+}
+
+#[test]
+fn large_znodes_are_all_read_and_few_are_held() {
+    let everywhere: fn(&ZnodePath) -> usize = |_| 300_000;
+    let after_small_ones: fn(&ZnodePath) -> usize = |path| if path.name() > "5" { 900_000 } else { 10 };
+    let above_every_limit: fn(&ZnodePath) -> usize = |_| 5 << 20;
+    for (shape, size_of, znodes) in
+        [(&[2; 10][..], everywhere, 2_047), (&[1_000], after_small_ones, 1_001), (&[3, 3], above_every_limit, 13)]
+    {
+        for at_once in [1, 3] {
+            let walked = walk(shape, size_of, at_once);
+            assert_eq!(walked.paths.len(), znodes);
+            let largest = walked.paths.iter().map(size_of).max().unwrap();
+            assert!(walked.most_bytes <= AHEAD + MAX_REPLY_DATA_BYTES + 2 * largest, "{shape:?}: {} bytes", walked.most_bytes);
+        }
+    }
+}
+
+#[test]
+fn members_are_not_asked_for_many_large_siblings_at_once() {
+    let walked = walk(&[3, 500], |path| if path.as_str().starts_with("/2/") { 400_000 } else { 10 }, 3);
+    assert_eq!(walked.paths.len(), 1_504);
+    assert!(walked.largest_reply <= MAX_REPLY_DATA_BYTES, "{} bytes", walked.largest_reply);
 }
 
 #[test]
 fn a_tree_of_any_shape_is_read_in_full_rounds_and_little_of_it_is_held() {
     for (shape, znodes) in [(&[20_000][..], 20_001), (&[10_000, 1], 20_001), (&[7; 5], 19_608), (&[500, 1, 12, 1], 13_001)] {
         for at_once in [1, 3] {
-            let (paths, rounds, held) = walked(shape, at_once);
+            let Walked { paths, rounds, most_slots: held, .. } = walk(shape, |_| 0, at_once);
             assert_eq!(paths.len(), znodes);
-            assert!(paths.is_sorted_by(|one, other| one.as_str().split('/').lt(other.as_str().split('/'))), "{shape:?}");
             assert!(rounds <= 2 * znodes / ROUND, "{shape:?}: {rounds} rounds");
             assert!(held <= 2 * at_once * ROUND * shape.len(), "{shape:?}: {held} held");
         }
