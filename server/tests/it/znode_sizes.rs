@@ -1,13 +1,19 @@
-//! Writes follow the ensemble's `jute.maxbuffer`, whether it was raised or lowered.
+//! Writes follow the ensemble's `jute.maxbuffer`, whether it was raised or lowered. No size of tree or input exhausts the memory.
 
+use std::io::Write;
+
+use flate2::{Compression, write::GzEncoder};
+use reqwest::RequestBuilder;
 use serde_json::json;
 
 use crate::support::{
     ensemble::{Shape, TestEnsemble},
     kazoo::kazoo,
-    operations::serves,
+    operations::{serves, until},
+    packages::multipart,
     panel::{signed_in, test_cluster},
     people::program,
+    process::PanelProcess,
     shell::Shell,
 };
 
@@ -43,4 +49,52 @@ async fn writes_follow_jute_maxbuffer() {
     }
     let many = json!({ "znodes": vec![json!({ "path": "/a" }); 300_000], "reason": "x" });
     assert_eq!(post(&raised, "import", many).await.0, 413);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_request_adds_more_than_64_mb() {
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { heap_mb: Some(768), ..Shape::default() }).await;
+    let (panel, database) = signed_in().await;
+    serves(&panel.panel.services, &ensemble.name()).await;
+    // Large znodes follow small siblings, so nothing warns a walk of them.
+    let tree = [
+        "zk.create('/t')",
+        "t = zk.transaction()",
+        "for n in range(3_000): t.create(f'/t/a{n}')",
+        "t.commit()",
+        "for n in range(100): zk.create(f'/t/b{n}', b'x' * 900_000)",
+        "zk.create('/t/c', b'needle')",
+    ];
+    kazoo(&ensemble.client_address().await, "/", &tree).await;
+    let process = PanelProcess::start(&database.url(), &ensemble.cluster());
+    let url = format!("http://{}", process.address().await);
+    let editor = program(&panel, "editor", "*").await.at(&url);
+    let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
+    until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
+
+    let post = |action: &str, body| editor.ask("POST", &at(action)).json(&body);
+    let page = |action: &str| panel.client.post(format!("{url}{}", at(action))).header("sec-fetch-site", "same-origin");
+    let mut packed = GzEncoder::new(Vec::new(), Compression::fast());
+    packed.write_all(&vec![b' '; 1 << 20]).unwrap();
+    let (kind, bomb) = multipart(&[("file", &packed.finish().unwrap().repeat(200))]);
+    let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
+    let cases: [(&str, RequestBuilder, &[u16]); 9] = [
+        ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), &[200]),
+        ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), &[200]),
+        ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), &[200]),
+        ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), &[200]),
+        ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), &[409]),
+        ("deep path", editor.ask("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), &[422]),
+        ("many values", editor.ask("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), &[413]),
+        ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), &[413, 422]),
+        ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), &[200]),
+    ];
+    for (name, request, statuses) in cases {
+        let (answer, added_kb) = process.added_kb(request.send()).await;
+        let answer = answer.unwrap();
+        let status = answer.status().as_u16();
+        println!("{name}: {status}, {added_kb} kB");
+        assert!(statuses.contains(&status), "{name}: {status} {:.500}", answer.text().await.unwrap());
+        assert!(added_kb < 64_000, "{name} added {added_kb} kB");
+    }
 }

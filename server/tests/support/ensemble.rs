@@ -42,6 +42,8 @@ pub struct Shape {
     pub jaas: &'static str,
     /// The servers' `jute.maxbuffer`.
     pub max_buffer: Option<u32>,
+    /// A larger heap than the usual 160 MB. Only servers without a kubelet get it.
+    pub heap_mb: Option<u32>,
     /// The port for clients with TLS; where that is 2181, there is none without.
     pub secure_port: Option<u16>,
     /// Whether `secure_port` is the only port for clients, under a name that says nothing.
@@ -123,6 +125,10 @@ impl TestEnsemble {
         }
         if !shape.jaas.is_empty() {
             let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});
+            pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
+        }
+        if let Some(megabytes) = shape.heap_mb {
+            let flags = json!({"name": "SERVER_JVMFLAGS", "value": format!("-Xmx{megabytes}m")});
             pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
         }
         if let Some(bytes) = shape.max_buffer {

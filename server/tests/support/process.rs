@@ -88,8 +88,21 @@ impl PanelProcess {
 
     /// Memory that it holds, in kB.
     pub fn resident_kb(&self) -> u64 {
+        self.status_kb("VmRSS:")
+    }
+
+    /// Returns the result of some work, and the most memory in kB that the process added during it.
+    pub async fn added_kb<T>(&self, work: impl Future<Output = T>) -> (T, u64) {
+        // Resets the peak to the present size.
+        std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
+        let before = self.resident_kb();
+        let result = work.await;
+        (result, self.status_kb("VmHWM:").saturating_sub(before))
+    }
+
+    fn status_kb(&self, key: &str) -> u64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).unwrap();
-        status.lines().find_map(|line| line.strip_prefix("VmRSS:")?.split_whitespace().next()?.parse().ok()).unwrap()
+        status.lines().find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok()).unwrap()
     }
 
     /// SIGTERM, and how it ended.
