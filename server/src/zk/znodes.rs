@@ -25,7 +25,7 @@ pub use many::Answer;
 pub use sequence::Counter;
 pub use walk::{Found, Step, Walk};
 pub use watch::Watches;
-pub use write::{Created, Write, WriteError};
+pub use write::{Created, Missed, Write, WriteError};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(3);

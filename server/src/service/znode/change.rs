@@ -110,9 +110,9 @@ impl Services {
             undoes: None,
             counters: Vec::new(),
             needs_undo: confirmed.needs_undo,
+            clears: prepared.cleared,
         };
-        let changed = self.write(cx, name, session, prepared.writes, about).await?;
-        Ok(Changed { cleared: prepared.cleared, ..changed })
+        self.write(cx, name, session, prepared.writes, about).await
     }
 
     /// Whether an ACL may leave the session without READ or ADMIN.
@@ -140,7 +140,7 @@ impl Services {
             undo => undo,
         };
         let mut no_undo = undo.as_ref().err().copied();
-        let undo = undo.ok();
+        let mut undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
         let whole = undo.as_ref().and_then(|undo| undo.to_json(writes.len(), &[]));
         let intent = AuditIntent::new(cx, about.action, self.clock.now()).on(name).because(about.reason).changing(None, Some(about.about));
@@ -148,9 +148,17 @@ impl Services {
         let number = self.store.begin_znode_change(&intent, (name, &uid, &about.path), whole.as_deref()).await?;
         let (services, actor, name, path, undoes) = (self.clone(), cx.clone(), name.clone(), about.path, about.undoes);
         let counters: Vec<Counter> = counters::of_writes(&writes).chain(about.counters).collect();
+        let clears = about.clears;
         let act = async move {
             let mut created = Vec::new();
-            let made = services.make(&actor, &name, &session, &writes, &mut created).await;
+            let mut missed = Vec::new();
+            let made = match clears {
+                Some(_) => services.make_deletes(&name, &session, &writes, &mut missed).await,
+                None => services.make(&actor, &name, &session, &writes, &mut created).await,
+            };
+            if let Some(undo) = &mut undo {
+                missed.iter().for_each(|missed| undo.forget(missed.index));
+            }
             if undo.is_some() {
                 services.identify(&actor, &name, &mut created).await;
             }
@@ -162,7 +170,7 @@ impl Services {
             }
             made?;
             let path = created.first().filter(|_| is_numbered(&writes)).map_or(path, |numbered| numbered.path.clone());
-            if !created.is_empty() {
+            if !created.is_empty() || !missed.is_empty() {
                 let kept = undo_of(writes.len());
                 no_undo = no_undo.or(kept.is_none().then_some(NoUndo::Unreadable));
                 services.store.keep_undo(number, &path, kept.as_deref()).await?;
@@ -172,7 +180,8 @@ impl Services {
             }
             let mut budget = counters::MAX_STEPS;
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
-            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo, cleared: None, counters_behind })
+            let cleared = clears.map(|planned| prepare::clear::without_missed(planned, &path, &writes, &missed));
+            Ok(Changed { number, shown: shown_after(&writes, &path), path, no_undo, cleared, counters_behind })
         };
         self.carried_out(cx, number, act, |_, now| AuditOutcome::done(now)).await
     }
@@ -198,6 +207,8 @@ pub struct Recorded<'a> {
     /// Counters to advance afterwards, beside those of the writes.
     pub counters: Vec<Counter>,
     pub needs_undo: bool,
+    /// The counts of a batch of children, if the writes are its deletes. Those pass over znodes that have changed.
+    pub clears: Option<Cleared>,
 }
 
 /// Returns the znode itself, or if the writes deleted it, where they moved it or else its parent.

@@ -131,8 +131,16 @@ impl Services {
             return Ok(Imported { counters_behind, ..imported });
         }
         let about = json!({ "znode": first, "created": imported.created, "replaced": imported.replaced });
-        let recorded =
-            Recorded { action: AuditAction::ImportZnodes, reason, path: first, about, undoes: None, counters, needs_undo: false };
+        let recorded = Recorded {
+            action: AuditAction::ImportZnodes,
+            reason,
+            path: first,
+            about,
+            undoes: None,
+            counters,
+            needs_undo: false,
+            clears: None,
+        };
         let changed = self.write(cx, name, session, writes, recorded).await?;
         Ok(Imported { number: Some(changed.number), counters_behind: changed.counters_behind, ..imported })
     }
@@ -170,6 +178,7 @@ impl Services {
             undoes: None,
             counters,
             needs_undo: false,
+            clears: None,
         };
         Ok(self.write(cx, name, session, Vec::new(), recorded).await?.counters_behind)
     }

@@ -153,6 +153,7 @@ impl<'a> RestoreTarget<'a> {
             undoes: None,
             counters: Vec::new(),
             needs_undo: false,
+            clears: None,
         };
         self.services.write(self.cx, self.name, session, writes, recorded).await.map(drop)
     }

@@ -1,5 +1,6 @@
 //! Writing znodes. Writes that belong together are sent as one transaction as long as a server takes it; more are sent as several, one after the other.
 
+mod clear;
 mod made;
 
 use std::{iter::once, time::Duration};
@@ -13,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
 
+pub use self::clear::Missed;
 use super::{ReadError, base64_text, convert, meaning};
 use crate::zk::{relay::to_wire, session::Session};
 

@@ -42,3 +42,30 @@ async fn page_clears_batch_by_batch_and_leaves_children_that_nobody_saw() {
     assert!(desk.panel.get(&next).await.text().await.unwrap().contains("2 children left."));
     assert_eq!(desk.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(["a", "d"]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn clear_works_beside_a_consumer_and_its_undo_brings_back_no_consumed_item() {
+    const ITEMS: usize = 1_500;
+    let desk = Desk::new("clear-live").await;
+    let fill = format!("for n in range({ITEMS}): t.create(f'{{root}}/q/{{n:04}}')");
+    desk.kazoo(&["zk.create(root + '/q')", "t = zk.transaction()", &fill, "t.commit()"]).await;
+    let consumer = desk.other().await;
+    consumer.sync("/").await.unwrap();
+    let item = |n: usize| desk.at(&format!("/q/{n:04}"));
+    consumer.delete(&item(0), None).await.unwrap();
+    let consume = async {
+        let mut consumed = 1;
+        while consumed < ITEMS / 2 && consumer.delete(&item(consumed), None).await.is_ok() {
+            consumed += 1;
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+        consumed
+    };
+    let (consumed, change) = tokio::join!(consume, desk.done("clear", json!({ "path": desk.at("/q"), "confirm": "q" })));
+    assert_eq!(change["cleared"], json!({ "deleted": ITEMS - consumed, "skipped": 0, "remaining": 0 }));
+    assert_eq!(desk.kazoo(&["result = zk.get_children(root + '/q')"]).await, json!([]));
+
+    assert_eq!(desk.undo(&change).await.0, 200);
+    let left: Vec<String> = (consumed..ITEMS).map(|n| format!("{n:04}")).collect();
+    assert_eq!(desk.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(left));
+}

@@ -26,11 +26,18 @@ enum Step {
     DeleteCreated,
     /// Keeping a znode that the write created.
     KeepCreated,
-    /// An ephemeral znode doesn't come back.
+    /// An ephemeral znode doesn't come back, nor one that a client deleted.
     Nothing,
 }
 
 impl Inverse {
+    /// Leaves out the write with this index, which wasn't made.
+    pub fn forget(&mut self, index: usize) {
+        if let Some(step) = self.0.get_mut(index) {
+            *step = Step::Nothing;
+        }
+    }
+
     /// Returns the writes that undo the first `done`, as JSON. `None` if there are none, or a created znode can't be identified.
     pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
         let mut created = created.iter();
@@ -62,7 +69,7 @@ pub async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, N
     if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
         return Ok(Err(NoUndo::TooLarge));
     }
-    let steps = match answers(writes.iter().map(|write| step(session, write)).collect()).await {
+    let steps = match answers(writes.iter().map(|write| step_unless_gone(session, write)).collect()).await {
         Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
         steps => steps?,
     };
@@ -74,6 +81,13 @@ pub async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, N
     } else {
         Ok(Inverse(steps))
     })
+}
+
+async fn step_unless_gone(session: &Session, write: &Write) -> Result<Step, ReadError> {
+    match step(session, write).await {
+        Err(ReadError::NoNode) if matches!(write, Write::Delete { .. }) => Ok(Step::Nothing),
+        step => step,
+    }
 }
 
 async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {

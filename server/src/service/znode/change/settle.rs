@@ -13,7 +13,7 @@ use crate::{
     service::Services,
     zk::{
         session::Session,
-        znodes::{Created, Told, Write, WriteError},
+        znodes::{Created, Missed, Told, Write, WriteError},
     },
 };
 
@@ -45,6 +45,25 @@ impl Services {
             created.extend(creations.map(|write| Created { path: write.path().clone(), czxid: None }));
         }
         after_all(name, writes.len(), made, error)
+    }
+
+    /// Makes deletes, except those of znodes that have changed, which are added to `missed`.
+    pub(super) async fn make_deletes(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        deletes: &[Write],
+        missed: &mut Vec<Missed>,
+    ) -> Result<()> {
+        match session.delete_unchanged(deletes, missed).await {
+            Ok(()) => Ok(()),
+            Err(error) if is_lost(&error.cause) => {
+                self.browsing.sessions.forget(name);
+                // A missing znode proves nothing here: a client may have deleted it.
+                after_all(name, deletes.len(), (error.sent == 0).then_some(true), error)
+            }
+            Err(error) => Err(refused(session, deletes, error).await),
+        }
     }
 
     /// Looks up the `czxid` of created znodes whose server didn't tell it. One that has been written since keeps none.

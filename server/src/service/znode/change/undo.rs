@@ -62,6 +62,7 @@ impl Services {
             undoes: Some(number),
             counters: Vec::new(),
             needs_undo: false,
+            clears: None,
         };
         self.write(cx, name, session, writes, about).await.map_err(as_superseded)
     }

@@ -9,7 +9,7 @@ use app::model::{
 use super::{MOST, Trouble, tree::MAX_PATH_BYTES};
 use crate::zk::{
     session::Session,
-    znodes::{ReadError, Step, Walk, Write},
+    znodes::{Missed, ReadError, Step, Walk, Write},
 };
 
 /// A child with everything below it.
@@ -74,4 +74,13 @@ pub async fn batch(session: &Session, parent: &ZnodePath, limit: u32, newest: Op
         return Err(Trouble::blocked(parent, ZnodeObstacle::NothingToClear { skipped: cleared.skipped }));
     }
     Ok((writes, cleared))
+}
+
+/// Corrects the counts of a batch for the children that clients deleted or changed in the meantime.
+pub fn without_missed(mut cleared: Cleared, parent: &ZnodePath, deletes: &[Write], missed: &[Missed]) -> Cleared {
+    for child in missed.iter().filter(|missed| deletes[missed.index].path().depth() == parent.depth() + 1) {
+        cleared.deleted -= 1;
+        cleared.skipped += u64::from(!child.is_gone);
+    }
+    cleared
 }
