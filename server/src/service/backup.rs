@@ -1,6 +1,7 @@
 //! Copies of ensembles' znodes: which there are, which are due, and their files. A file holds whatever any credential opens, so only administrators of the
 //! ensemble may have it.
 
+mod check;
 mod file;
 mod make;
 mod restore;
@@ -87,7 +88,7 @@ impl Services {
         let met_limit = |name: &EnsembleName| {
             let failed =
                 known.get(name).and_then(|newest| newest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.span_at(name, now));
-            failed.and_then(|failed| failed.state.why()).is_some_and(|why| why.contains("(backup.max_"))
+            failed.is_some_and(|failed| failed.is_over_limit)
         };
         let is_due =
             |name: &EnsembleName| self.is_backed_up(name) && known.get(name).and_then(|newest| newest.span) < Some(self.span_at(name, now));
@@ -153,7 +154,7 @@ impl Services {
             ensemble: name.clone(),
             schedule: (self.is_backed_up(name) && self.status_of(name).is_ok()).then_some((config.every_hours, config.keep)),
             backups,
-            targets: self.restore_targets(&rights, &restores),
+            targets: self.restore_targets(cx, &restores).await,
             restores: restores.into_iter().map(with_address).collect(),
             can_manage: rights.may(Verb::Admin, name),
             has_snapshots: self.snapshot_place(name).is_some(),

@@ -32,7 +32,7 @@ impl Store {
              values ($1, $2, $3, $4, $5, $5, 'running', $7)
              on conflict (cluster, namespace, ensemble, span) do update
              set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running', why = null, znodes = 0, bytes = 0, denied = 0,
-                 hidden_digests = 0, ensemble_uid = $7
+                 hidden_digests = 0, is_over_limit = false, ensemble_uid = $7
              where known.state <> 'done' and known.alive_at < $6",
             claim.name.cluster,
             claim.name.namespace,
@@ -40,7 +40,7 @@ impl Store {
             claim.span,
             claim.at.to_datetime(),
             given_up.to_datetime(),
- claim.uid,
+            claim.uid,
         );
         Ok(ask("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -49,7 +49,8 @@ impl Store {
     pub async fn note_backup(&self, claim: &Claim, now: Timestamp, backup: &Backup) -> Result<bool> {
         let why = backup.state.why().map(|why| storable(why, 300));
         let row = sqlx::query!(
-            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12
+            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12,
+                 is_over_limit = $13, is_checked = true
              where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5 and state = 'running'",
             claim.name.cluster,
             claim.name.namespace,
@@ -63,6 +64,7 @@ impl Store {
             backup.denied.cast_signed(),
             why,
             backup.hidden_digests.cast_signed(),
+            backup.is_over_limit,
         );
         Ok(ask("say how far a backup is", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -71,7 +73,8 @@ impl Store {
     pub async fn backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         let rows = sqlx::query_as!(
             Row,
-            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid
+            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
+                is_over_limit
              from backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
             name.cluster,
             name.namespace,
@@ -86,7 +89,8 @@ impl Store {
         let rows = sqlx::query_as!(
             Row,
             "select distinct on (cluster, namespace, ensemble, state, denied + hidden_digests = 0)
-                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid
+                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
+                is_over_limit
              from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
         );
         let mut rows = ask("read the newest backups", rows.fetch_all(&self.pool)).await?;
@@ -96,6 +100,29 @@ impl Store {
             Ok((EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.span, backup))
         });
         read.collect()
+    }
+
+    /// Returns the backups whose hidden digests weren't counted, newest first.
+    pub async fn unchecked_backups(&self) -> Result<Vec<(EnsembleName, Timestamp)>> {
+        let rows = sqlx::query!(
+            "select cluster, namespace, ensemble, began_at from backup where state = 'done' and not is_checked order by began_at desc"
+        );
+        let rows = ask("read the unchecked backups", rows.fetch_all(&self.pool)).await?;
+        Ok(rows.into_iter().map(|row| (EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.began_at.into())).collect())
+    }
+
+    /// Stores the hidden digests that were counted in a backup's file.
+    pub async fn mark_backup_checked(&self, name: &EnsembleName, at: Timestamp, hidden_digests: u64) -> Result<()> {
+        let row = sqlx::query!(
+            "update backup set is_checked = true, hidden_digests = $5
+             where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            name.cluster,
+            name.namespace,
+            name.name,
+            at.to_datetime(),
+            hidden_digests.cast_signed(),
+        );
+        ask("store the check of a backup", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Notes that the backup after this one was much smaller.
@@ -155,6 +182,7 @@ struct Row {
     denied: i64,
     hidden_digests: i64,
     precedes_drop: bool,
+    is_over_limit: bool,
     why: Option<String>,
     ensemble_uid: Option<String>,
 }
@@ -171,6 +199,7 @@ impl Row {
             denied,
             hidden_digests,
             precedes_drop: self.precedes_drop,
+            is_over_limit: self.is_over_limit,
             ensemble_uid: self.ensemble_uid.clone(),
         })
     }

@@ -15,12 +15,15 @@ const INTERVAL: Duration = Duration::from_secs(5);
 /// Ensembles that an operator is still making have other objects, and other names, from one moment to the next.
 const SETTLED: Duration = Duration::from_secs(30);
 
+/// Replicas of an earlier release may still add backups during an upgrade.
+const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
+
 const PARALLEL_BACKUPS: usize = 3;
 
 /// Makes them until told to stop. Without an archive there are none.
 pub async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
-        stop.run_until_cancelled(async { tokio::join!(refresh(&services), make(&services)) }).await;
+        stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), make(&services)) }).await;
     }
 }
 
@@ -30,6 +33,13 @@ async fn refresh(services: &Services) {
             debug!("{}", error.chain());
         }
         sleep(INTERVAL).await;
+    }
+}
+
+async fn check_older(services: &Services) {
+    loop {
+        let checked = services.check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
+        sleep(if checked.is_ok() { CHECK_INTERVAL } else { INTERVAL }).await;
     }
 }
 

@@ -21,6 +21,9 @@ pub struct Backup {
     pub hidden_digests: u64,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
+    /// Whether it failed at a configured limit of size or time.
+    #[serde(skip)]
+    pub is_over_limit: bool,
     /// The UID of its ensemble; earlier releases recorded none.
     #[serde(skip)]
     pub ensemble_uid: Option<String>,
@@ -37,6 +40,7 @@ impl Backup {
             denied: 0,
             hidden_digests: 0,
             precedes_drop: false,
+            is_over_limit: false,
             ensemble_uid: None,
         }
     }
@@ -167,6 +171,8 @@ pub enum BackupObstacle {
     Unreadable,
     /// The ensemble to restore into is not known, or does not answer.
     NoTarget,
+    /// It requires sign-in, and accepts no stored credential.
+    NeedsCredential,
     /// It has znodes.
     NotEmpty,
     /// The backup has hidden digests, and no substitute ACL was given.

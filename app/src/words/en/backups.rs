@@ -65,6 +65,9 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         BackupObstacle::NoTarget => {
             ("The ensemble to restore into can't be read.", "Name it as cluster/namespace/name, and wait until it is healthy.")
         }
+        BackupObstacle::NeedsCredential => {
+            ("The ensemble to restore into requires sign-in.", "Add or confirm a credential for it under Access, ZooKeeper credentials.")
+        }
         BackupObstacle::NotEmpty => {
             ("The ensemble to restore into is not empty.", "Create a new ensemble, or download the backup and import it.")
         }

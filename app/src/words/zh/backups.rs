@@ -56,6 +56,7 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         BackupObstacle::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),
         BackupObstacle::Unreadable => ("无法读取备份文件。", "请运行 menagerie check 检查目录或存储桶。"),
         BackupObstacle::NoTarget => ("无法读取要恢复到的集群。", "请以 cluster/namespace/name 的形式指定，并等待其恢复健康。"),
+        BackupObstacle::NeedsCredential => ("要恢复到的集群要求登录。", "请在“访问权限、ZooKeeper 凭据”中为它添加或确认凭据。"),
         BackupObstacle::NotEmpty => ("要恢复到的集群不是空的。", "请新建一个集群，或下载备份后导入。"),
         BackupObstacle::NeedsAcl => ("此备份的 ACL 中有摘要被隐藏。", "请提供替代 ACL 来取代它们。"),
         BackupObstacle::NoSnapshots => ("没有成员提供快照。", "快照需要 ZooKeeper 3.9.4 或更高版本，且 AdminServer 可访问。"),

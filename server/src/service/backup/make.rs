@@ -86,6 +86,8 @@ impl Services {
 
     /// One whose file stays is not forgotten, and so is tried again after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
+        // An incomplete one must not pass for the last complete one.
+        self.check_older_backups(Some(name)).await?;
         let keep = self.config.backup.keep.into();
         // Those of a deleted ensemble of this name stay.
         let own = || async {
@@ -127,7 +129,7 @@ impl Packing<'_> {
             }
         };
         self.backup.bytes += bytes.len() as u64;
-        self.check_limits()?;
+        self.check_limits().inspect_err(|_| self.backup.is_over_limit = true)?;
         self.report_progress().await?;
         Ok(Some(bytes.into()))
     }

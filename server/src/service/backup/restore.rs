@@ -2,26 +2,34 @@
 
 mod passes;
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
-use app::model::{
-    EnsembleName, Verb,
-    access::{Rights, Scope},
-    audit::AuditAction,
-    backup::{BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+use app::{
+    error::AppError,
+    model::{
+        EnsembleName, Verb,
+        access::Scope,
+        audit::AuditAction,
+        backup::{BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+    },
 };
+use futures::future::join_all;
 use serde_json::json;
+use tokio::time::timeout;
 
 use super::{blocked, state_after};
 use crate::{
     context::OpContext,
-    error::Result,
+    error::{Error, Result},
     service::{Services, operation::checked, znode::substitute_acl},
     store::{AuditIntent, AuditOutcome},
 };
 
 /// An empty ensemble counts ZooKeeper's own znodes, and those of its operator.
 const OF_AN_EMPTY_ONE: u64 = 7;
+/// The offered ensembles at which the page tries to sign in, and how long it waits for them.
+const MAX_TRIED_TARGETS: usize = 16;
+const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Services {
     /// The newest restores of an ensemble's backups, as far as their ensembles may be seen.
@@ -45,12 +53,18 @@ impl Services {
         if backup.hidden_digests > 0 && substitute.is_empty() {
             return Err(blocked(BackupObstacle::NeedsAcl));
         }
-        let is_empty = self.is_empty(cx, &into).await.map_err(|error| blocked(BackupObstacle::NoTarget).because(error))?;
-        match self.store.restores(name).await?.into_iter().find(|earlier| earlier.into == into) {
-            Some(earlier) if earlier.state == BackupState::Running => return Err(blocked(BackupObstacle::Running)),
-            Some(earlier) if is_unfinished(&earlier) && earlier.backup_at == backup_at => {}
-            _ if !is_empty => return Err(blocked(BackupObstacle::NotEmpty)),
-            _ => {}
+        let is_empty = self.is_empty(cx, &into).await.map_err(|error| {
+            blocked(if requires_sign_in(&error) { BackupObstacle::NeedsCredential } else { BackupObstacle::NoTarget }).because(error)
+        })?;
+        let mut earlier = self.store.restores(name).await?;
+        earlier.retain(|earlier| earlier.into == into);
+        if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
+            return Err(blocked(BackupObstacle::Running));
+        }
+        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
+        let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
+        if !is_empty && attempts.is_empty() {
+            return Err(blocked(BackupObstacle::NotEmpty));
         }
         let (at, about) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
         let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at).on(&into).because(reason).changing(None, Some(about));
@@ -71,7 +85,7 @@ impl Services {
         self.store.note_restore(name, &begun).await?;
         let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), begun.clone());
         let act = async move {
-            let ended = passes::run(&services, &actor, &name, &reason, &substitute, &mut restore).await;
+            let ended = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
             services.store.note_restore(&name, &Restore { state: state_after(&ended), at: services.clock.now(), ..restore }).await?;
             ended
         };
@@ -79,16 +93,30 @@ impl Services {
         Ok(begun)
     }
 
-    /// Ensembles to offer: those that look empty, and those where a restore broke off.
-    pub(super) fn restore_targets(&self, rights: &Rights, restores: &[Restore]) -> Vec<String> {
+    /// Ensembles to offer: those that look empty, and those where a restore broke off, unless they refuse Menagerie.
+    pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Vec<String> {
+        let rights = cx.rights();
         let broke_off = |name: &EnsembleName| restores.iter().find(|restore| restore.into == *name).is_some_and(is_unfinished);
         let mut all = self.present.board.statuses();
         all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || broke_off(&status.name));
         all.retain(|status| rights.may(Verb::Admin, &status.name));
-        let mut names: Vec<String> = all.iter().map(|status| status.name.to_string()).collect();
-        names.sort();
-        names
+        let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(ToString::to_string);
+        let mut asked = Vec::new();
+        for (index, name) in names.iter().enumerate() {
+            asked.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
+        }
+        let refusals = join_all(asked).await;
+        names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect()
     }
+
+    async fn refuses_sign_in(&self, cx: &OpContext, name: &EnsembleName) -> bool {
+        matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
+    }
+}
+
+fn requires_sign_in(error: &Error) -> bool {
+    matches!(error.kind, AppError::EnsembleRefuses { .. })
 }
 
 fn is_unfinished(restore: &Restore) -> bool {

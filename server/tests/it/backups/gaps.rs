@@ -4,7 +4,11 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use super::*;
-use crate::support::{kazoo::kazoo, people::Program};
+use crate::support::{
+    actor,
+    kazoo::kazoo,
+    people::{Program, somebody},
+};
 
 /// An ensemble that is backed up only on request, keeping one backup.
 struct Source {
@@ -12,7 +16,7 @@ struct Source {
     panel: TestPanel,
     admin: Program,
     folder: TempDir,
-    _database: TestDatabase,
+    database: TestDatabase,
 }
 
 impl Source {
@@ -28,7 +32,7 @@ impl Source {
         serves(&panel.panel.services, &ensemble.name()).await;
         kazoo(&ensemble.client_address().await, "/", tree).await;
         let admin = program(&panel, "admin", "*").await;
-        Self { ensemble, panel, admin, folder, _database: database }
+        Self { ensemble, panel, admin, folder, database }
     }
 
     fn address(&self) -> String {
@@ -92,6 +96,13 @@ async fn incomplete_backup_says_so_and_is_restored_with_a_substitute_acl() {
     services.refresh_backups().await.unwrap();
     assert!(matches!(&services.last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
 
+    // As an earlier release stored it.
+    sqlx::query("update backup set denied = 0, hidden_digests = 0, is_checked = false").execute(&source.database.pool).await.unwrap();
+    services.check_older_backups(None).await.unwrap();
+    let checked = source.backups().await.remove(0);
+    assert_eq!([&checked["complete"], &checked["hiddenDigests"]], [&json!(false), &json!(1)]);
+    sqlx::query("update backup set denied = 1").execute(&source.database.pool).await.unwrap();
+
     let (target, into) = source.target().await;
     let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
     assert!(code == 5 && said.contains("substitute ACL"), "{code} {said}");
@@ -143,4 +154,38 @@ async fn restore_writes_nothing_into_an_ensemble_that_cannot_hold_the_backup() {
         assert!(code == 1 && said.contains(cause), "{code} {said}");
         assert_eq!(kazoo(&target.client_address().await, "/", &["result = zk.get_children('/')"]).await, json!(["zookeeper"]));
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
+    let source = Source::with(&["zk.create('/closed', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])"], &Shape::default()).await;
+    let scope = source.ensemble.name().to_string();
+    let credential = json!({"kind": "digest", "name": "app", "password": "sesame", "scope": scope, "usedFor": "admin"});
+    assert_eq!(source.admin.post("/credentials", &credential).await.0, 201);
+    assert_eq!(source.back_up().await["complete"], true);
+    let (_target, into) = source.target().await;
+    let identical = (0, format!("{into}: 2 znodes as in the backup, 0 different\n"));
+    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+
+    sqlx::query("update restore set state = 'failed', why = 'stopped'").execute(&source.database.pool).await.unwrap();
+    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
+    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    source.back_up().await;
+    let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
+    let jaas = r#"Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="sesame"; };"#;
+    let target = TestEnsemble::shaped(&test_cluster(), 1, &Shape { zoo_cfg, jaas, ..Shape::default() }).await;
+    serves(&source.panel.panel.services, &target.name()).await;
+    let into = target.name().to_string();
+    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("requires sign-in"), "{code} {output}");
+
+    let own = somebody(&source.panel, "team", "admin", &source.ensemble.name().to_string()).await;
+    let services = &source.panel.panel.services;
+    services.bind_role(&actor::admin("admin"), &own.id, "admin", &into).await.unwrap();
+    let page = own.read(&source.address()).await;
+    assert!(page.contains("Restore") && !page.contains(&into), "{page}");
 }

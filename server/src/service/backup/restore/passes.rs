@@ -28,34 +28,34 @@ const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
 
 /// Checks the file against the target, creates the znodes, advances their counters, compares them, and sets narrow ACLs last.
+///
+/// `attempts` are the failed restores that this one continues.
 pub async fn run(
     services: &Arc<Services>,
     cx: &OpContext,
     name: &EnsembleName,
     reason: &str,
     substitute: &[Acl],
+    attempts: &[Restore],
     restore: &mut Restore,
 ) -> Result<()> {
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
     let mut passes = Passes { services, name, substitute, restore, reported_at: Instant::now() };
-    let needs_login = passes.check(&mut target).await?;
+    let Checked { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
-    let mut file = passes.open().await?;
-    while let Some(records) = passes.next(&mut file).await? {
-        passes.restore.written += target.create(records, has_counters).await?;
-    }
-
-    let mut file = passes.open().await?;
-    while let Some(records) = passes.next(&mut file).await? {
-        passes.advance_counters(&mut target, &records).await?;
-        let same = target.count_same(&records).await?;
-        passes.restore.same += same;
-        passes.restore.different += records.len() as u64 - same;
+    // Znodes that have their own ACLs by now may refuse to be read, so a whole comparison isn't repeated.
+    if let Some(compared) = attempts.iter().find(|attempt| needs_login && attempt.same + attempt.different == znodes) {
+        passes.restore.same = compared.same;
+        passes.restore.different = compared.different;
+        passes.restore.gaps = compared.gaps.clone();
+    } else {
+        passes.create_and_compare(&mut target).await?;
     }
 
     if needs_login {
+        passes.save_progress().await?;
         let mut file = passes.open().await?;
         while let Some(records) = passes.next(&mut file).await? {
             target.set_final_acls(records, has_counters).await?;
@@ -73,9 +73,15 @@ struct Passes<'a> {
     reported_at: Instant,
 }
 
+struct Checked {
+    znodes: u64,
+    /// Whether the target got a login of its own.
+    needs_login: bool,
+}
+
 impl Passes<'_> {
-    /// Finds what would stop the restore halfway, before anything is written. Returns whether the target got a login of its own.
-    async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<bool> {
+    /// Finds what would stop the restore halfway, before anything is written.
+    async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<Checked> {
         let mut survey = Survey::default();
         let mut file = self.open().await?;
         while let Some(records) = self.next_as_stored(&mut file).await? {
@@ -98,7 +104,23 @@ impl Passes<'_> {
         if needs_login {
             target.log_in(hex::encode(survey.digest.finalize()).into());
         }
-        Ok(needs_login)
+        Ok(Checked { znodes: survey.znodes, needs_login })
+    }
+
+    async fn create_and_compare(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
+        let mut file = self.open().await?;
+        while let Some(records) = self.next(&mut file).await? {
+            self.restore.written += target.create(records, self.restore.gaps.has_counters).await?;
+        }
+
+        let mut file = self.open().await?;
+        while let Some(records) = self.next(&mut file).await? {
+            self.advance_counters(target, &records).await?;
+            let same = target.count_same(&records).await?;
+            self.restore.same += same;
+            self.restore.different += records.len() as u64 - same;
+        }
+        Ok(())
     }
 
     async fn advance_counters(&mut self, target: &mut RestoreTarget<'_>, records: &[Record]) -> Result<()> {
@@ -137,11 +159,13 @@ impl Passes<'_> {
     }
 
     async fn report_progress(&mut self) -> Result<()> {
-        if self.reported_at.elapsed() >= PROGRESS_INTERVAL {
-            self.restore.at = self.services.clock.now();
-            self.services.store.note_restore(self.name, self.restore).await?;
-            self.reported_at = Instant::now();
-        }
+        if self.reported_at.elapsed() >= PROGRESS_INTERVAL { self.save_progress().await } else { Ok(()) }
+    }
+
+    async fn save_progress(&mut self) -> Result<()> {
+        self.restore.at = self.services.clock.now();
+        self.services.store.note_restore(self.name, self.restore).await?;
+        self.reported_at = Instant::now();
         Ok(())
     }
 }
