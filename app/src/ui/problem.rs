@@ -7,6 +7,7 @@ use crate::{
     error::AppError,
     model::{Verb, fleet::FleetQuery},
     routes::{self, Returned},
+    state::use_ensemble_name,
     words::words,
 };
 
@@ -27,6 +28,11 @@ pub fn Problem(error: AppError) -> impl IntoView {
         _ => None,
     };
     let why = why.map(|href| view! { <a class="btn" href=href.to_string()>{words().access.why.open}</a> });
+    let parent = if let AppError::NoZnode { path } = &error { path.parent() } else { None };
+    let parent = parent.map(|parent| {
+        let href = routes::znode(&use_ensemble_name().get_untracked(), parent.as_str());
+        view! { <a class="btn primary" href=href.to_string()>{w.open_parent}</a> }
+    });
     let (href, label) = match signed_out {
         true => (routes::login(""), w.sign_in),
         false => (routes::fleet(&FleetQuery::default()), words().shell.to_fleet),
@@ -34,6 +40,7 @@ pub fn Problem(error: AppError) -> impl IntoView {
     view! {
         <Instead what=said.what so=said.so>
             {again}
+            {parent}
             <a class="btn" href=href.to_string()>{label}</a>
             {why}
         </Instead>

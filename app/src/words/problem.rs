@@ -25,6 +25,7 @@ pub struct Problems {
     pub try_again: &'static str,
     /// The program of a page did not arrive.
     pub see_operation: &'static str,
+    pub open_parent: &'static str,
     pub request: &'static str,
     pub fault: fn(Field, &FieldFault) -> String,
     pub field: fn(Field) -> &'static str,

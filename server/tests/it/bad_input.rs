@@ -139,6 +139,9 @@ async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_
     for gone in ["/no/such", &"/x".repeat(256)] {
         assert_eq!(open(gone).await.status(), StatusCode::NOT_FOUND, "{gone:.20}");
     }
+    let missing = text(open("/blob/gone").await).await;
+    let link = missing.split("<a ").find(|link| link.contains(">Open its parent<")).unwrap();
+    assert!(link.contains(&format!("/ensembles/{}/znodes?path=%2Fblob\"", ensemble.name())), "{link}");
     let shown = open("/blob").await;
     assert_eq!(shown.status(), StatusCode::OK);
     let html = text(shown).await;

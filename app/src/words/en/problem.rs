@@ -29,6 +29,7 @@ pub const PROBLEMS: Problems = Problems {
     sign_in: "Sign in",
     try_again: "Try again",
     see_operation: "See the running operation",
+    open_parent: "Open its parent",
     request: "Request",
     fault,
     field: |field| match field {
@@ -238,7 +239,7 @@ fn said(error: &AppError) -> (String, String) {
         }
         AppError::EnsembleRefuses { name } => (
             format!("{}/{} requires sign-in, and Menagerie has no credential that it accepts.", name.namespace, name.name),
-            "An administrator can add, correct or confirm a credential under Access, ZooKeeper credentials.".into(),
+            "An administrator can add, correct or confirm a credential under Access, ZooKeeper credentials. SASL uses DIGEST-MD5, which releases after 3.9.5 accept only with fips-mode=false.".into(),
         ),
         AppError::EnsembleTls { name, fault } => {
             let name = format!("{}/{}", name.namespace, name.name);

@@ -29,6 +29,7 @@ pub const PROBLEMS: Problems = Problems {
     sign_in: "登录",
     try_again: "重试",
     see_operation: "查看正在进行的操作",
+    open_parent: "打开父节点",
     request: "请求",
     fault,
     field: |field| match field {
@@ -220,7 +221,7 @@ fn said(error: &AppError) -> (String, String) {
         }
         AppError::EnsembleRefuses { name } => (
             format!("{}/{} 要求登录，而 Menagerie 没有它接受的凭据。", name.namespace, name.name),
-            "管理员可以在“访问权限、ZooKeeper 凭据”中添加、更正或确认凭据。".into(),
+            "管理员可以在“访问权限、ZooKeeper 凭据”中添加、更正或确认凭据。SASL 使用 DIGEST-MD5，3.9.5 之后的版本仅在 fips-mode=false 时才接受它。".into(),
         ),
         AppError::EnsembleTls { name, fault } => {
             let name = format!("{}/{}", name.namespace, name.name);
