@@ -95,8 +95,13 @@ impl Services {
         Ok(own.map(row).collect())
     }
 
-    /// Whether a credential may be used for the ensemble that has this name now.
-    pub(in crate::service) fn is_confirmed(&self, sealed: &Sealed, name: &EnsembleName) -> bool {
+    /// Returns the credentials that may be sent to the ensemble that has this name now, the narrowest scopes last.
+    pub(in crate::service) fn usable_credentials(&self, name: &EnsembleName) -> Vec<Sealed> {
+        let known = self.credentials.known();
+        known.iter().filter(|sealed| sealed.credential.scope.covers(name) && self.is_confirmed(sealed, name)).cloned().collect()
+    }
+
+    fn is_confirmed(&self, sealed: &Sealed, name: &EnsembleName) -> bool {
         // Certificates and an ensemble's own super-user reveal nothing to an impostor.
         let has_password = matches!(sealed.credential.scheme, Scheme::Digest | Scheme::Sasl);
         let is_for_one = matches!(sealed.credential.scope, Scope::Ensemble(_));
@@ -129,7 +134,10 @@ impl Services {
     }
 
     fn find_credential(&self, cx: &OpContext, id: &CredentialId) -> Result<Credential> {
-        self.list_credentials(cx)?.into_iter().map(|row| row.credential).find(|credential| credential.id == *id).ok_or_else(missing)
+        cx.authorize_somewhere(Verb::Admin)?;
+        let known = self.credentials.known();
+        let found = known.iter().map(|sealed| &sealed.credential).find(|credential| credential.id == *id);
+        found.filter(|credential| cx.rights().may_within(Verb::Admin, &credential.scope)).cloned().ok_or_else(missing)
     }
 
     /// Keeps a credential, for the ensembles that are in its scope now. One of the same kind and name on the same part of the fleet is replaced.

@@ -51,11 +51,11 @@ impl Services {
         path: &ZnodePath,
         extra: Option<&Login>,
     ) -> Result<Session, NoSession> {
-        let known = self.credentials.known();
+        let known = self.usable_credentials(name);
         // Only ensembles that were made here have a super-user whose password is known.
         let has_super = self.present.observed(name).is_some_and(|observed| observed.super_secret.is_some());
         let is_meant = |credential: &Credential| credential.is_for(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
-        let mut own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential) && self.is_confirmed(sealed, name)).collect();
+        let mut own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
         // A session takes one name by SASL, and begins with one certificate: those that are meant for the fewest ensembles.
         for single in [Scheme::Sasl, Scheme::Tls] {
             let is_such = |sealed: &&Sealed| sealed.credential.scheme == single;
@@ -67,14 +67,8 @@ impl Services {
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
     pub(super) async fn spare_session(&self, sessions: &Sessions, name: &EnsembleName, like: &Session) -> Result<Session, NoSession> {
-        let known = self.credentials.known();
-        self.session_with(
-            sessions,
-            name,
-            known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id) && self.is_confirmed(sealed, name)).collect(),
-            None,
-        )
-        .await
+        let known = self.usable_credentials(name);
+        self.session_with(sessions, name, known.iter().filter(|sealed| like.known_as.contains(&sealed.credential.id)).collect(), None).await
     }
 
     async fn session_with(
@@ -104,11 +98,11 @@ impl Services {
 
     /// Those of somebody's credentials that an AdminServer takes.
     pub(in crate::service) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
-        let known = self.credentials.known();
+        let known = self.usable_credentials(name);
         let is_meant = |credential: &Credential| {
             credential.is_for(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
         };
-        let own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential) && self.is_confirmed(sealed, name)).collect();
+        let own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
         self.logins(name, &own).await
     }
 

@@ -63,11 +63,8 @@ impl Services {
 
     /// Returns the narrowest stored certificates for an ensemble. A poll reads no znode, so it doesn't matter whom they are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
-        let known = self.credentials.known();
-        let is_meant = |sealed: &&Sealed| {
-            sealed.credential.scheme == Scheme::Tls && sealed.credential.scope.covers(name) && self.is_confirmed(sealed, name)
-        };
-        let text = self.credentials.password(known.iter().rfind(is_meant)?)?;
+        let usable = self.usable_credentials(name);
+        let text = self.credentials.password(usable.iter().rfind(|sealed| sealed.credential.scheme == Scheme::Tls)?)?;
         Certificates::read(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 
