@@ -1,5 +1,6 @@
 //! Every address × every role × inside and outside of its scope. The addresses are the router's own; one that is not decided here fails.
 
+mod objects;
 mod walk;
 
 use app::model::access::Verb;

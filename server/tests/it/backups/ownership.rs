@@ -47,10 +47,29 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     until("it is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
     let old = backups(&admin).await[0]["at"].clone();
 
+    let settings = [
+        ("/alert-mutes", json!({"scope": name.to_string(), "hours": 1, "reason": "x"})),
+        ("/alert-thresholds", json!({"scope": name.to_string(), "rule": "latency", "limit": 100})),
+    ];
+    let count = async |list: &str| admin.get(list).await.1["items"].as_array().unwrap().len();
+    for (list, setting) in &settings {
+        assert_eq!(admin.post(list, setting).await.0, 201);
+        assert_eq!(count(list).await, 1);
+    }
+
     let uid = recreate(&ensemble).await;
     until("the new one is seen", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid)).await;
     serves(services, &name).await;
 
+    // They go by their time, with some seconds of tolerance for clocks.
+    for table in ["alert_mute", "alert_threshold"] {
+        let earlier = format!("update {table} set written_at = written_at - interval '10 seconds'");
+        sqlx::query(sqlx::AssertSqlSafe(earlier)).execute(&database.pool).await.unwrap();
+    }
+    services.refresh_alerts().await.unwrap();
+    for (list, _) in &settings {
+        assert_eq!(count(list).await, 0, "{list}");
+    }
     assert_eq!(editor.get(&at("znode?path=/guarded")).await.0, 403);
     assert!(admin.get("/credentials").await.1["items"][0]["unconfirmed"].as_array().unwrap().contains(&json!(name.to_string())));
     assert_eq!(admin.post(&format!("/credentials/{credential}/confirm"), &json!({"ensemble": name.to_string()})).await.0, 204);
