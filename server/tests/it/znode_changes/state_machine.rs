@@ -1,4 +1,4 @@
-//! Random changes, undos and imports beside another client, against a model of the tree. kazoo judges the result.
+//! Random changes, undos, imports and a restore beside another client, against a model of the tree. kazoo judges the result.
 
 use std::collections::BTreeMap;
 
@@ -8,8 +8,14 @@ use proptest::{
     strategy::ValueTree,
     test_runner::{Config, RngSeed, TestRunner},
 };
+use server::config::BackupConfig;
 
 use super::*;
+use crate::support::{
+    ensemble::TestEnsemble,
+    operations::{serves, until},
+    panel::{config, test_cluster},
+};
 
 const SEED: u64 = 36;
 const NAMES: [&str; 8] = ["a", "a ", " a", "A", "é", "e\u{301}", "%2F+&#?", ".x"];
@@ -148,7 +154,36 @@ impl Machine {
     }
 
     async fn assert_tree(&self, at: &str) {
-        let mut tree = self.desk.kazoo(&[READ_TREE]).await;
+        self.assert_model(self.desk.kazoo(&[READ_TREE]).await, at);
+    }
+
+    /// Other tests write to the shared ensemble, so the tree is backed up in one of its own.
+    async fn assert_restored(&self) {
+        let cluster = test_cluster();
+        let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
+        let (from, into) = (source.name().to_string(), target.name().to_string());
+        let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
+        let mut config = config(&database.url(), vec![cluster]);
+        let ensembles = vec![from.parse().unwrap()];
+        config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
+        let panel = TestPanel::start(config).await;
+        panel.sign_in().await;
+        serves(&self.desk.panel.panel.services, &source.name()).await;
+        let (code, output) = self.desk.command("transfer", &[&self.desk.root, &from, "--reason", "x"]).await;
+        assert_eq!(code, 0, "{output}");
+
+        for ensemble in [&source, &target] {
+            serves(&panel.panel.services, &ensemble.name()).await;
+        }
+        let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
+        until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+        until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+        let (code, output) = Shell::new(&panel.url, &admin.secret).says(&["znodes", "restore", &from, &into, "--reason", "x"]).await;
+        assert_eq!(code, 0, "{output}");
+        self.assert_model(kazoo(&target.client_address().await, &self.desk.root, &[READ_TREE]).await, "/t");
+    }
+
+    fn assert_model(&self, mut tree: Value, at: &str) {
         tree.as_object_mut().unwrap().retain(|path, _| format!("{path}/").starts_with(&format!("{at}/")));
         let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", at, 1), znode.clone())).collect();
         assert_eq!(tree, json!(expected));
@@ -181,4 +216,5 @@ async fn random_changes_leave_the_tree_that_the_model_has() {
         machine.assert_tree(&copy).await;
     }
     assert!(machine.undone > 0);
+    machine.assert_restored().await;
 }
