@@ -57,7 +57,7 @@ async fn send(url: Url, body: Value) -> Result<(), DeliveryFault> {
     check_code(&answer, &["errcode", "code"])
 }
 
-/// Fails if the body has one of these keys, with a number other than 0.
+/// Fails if the body has one of these keys, with a number other than 0 and 200.
 pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryFault> {
     let answer: Value = serde_json::from_slice(body).unwrap_or_default();
     let code = keys.iter().find_map(|key| answer[key].as_i64().filter(|code| ![0, 200].contains(code)));
