@@ -2,7 +2,7 @@
 
 mod remove;
 
-pub use remove::delete;
+pub use remove::{KINDS, delete};
 
 use std::sync::Arc;
 

@@ -88,6 +88,13 @@ async fn apply(platform: &Platform, middleware: &DynamicObject, status: &mut Sta
     secrets
         .patch(&format!("{}-credential", middleware.name_any()), &PatchParams::apply(api::APPLIES).force(), &Patch::Apply(credential))
         .await?;
+    for object in render::monitoring(middleware) {
+        match crate::objects::put(platform, &object).await {
+            // The cluster doesn't serve this kind.
+            Err(Trouble::Kube(error)) if matches!(&*error, kube::Error::Api(status) if status.code == 404) => {}
+            applied => applied?,
+        }
+    }
     status.succeeded("BuildExtraResource");
 
     let whole: DynamicObject = serde_json::from_value(cluster.clone()).map_err(|error| Trouble::Said(error.to_string()))?;

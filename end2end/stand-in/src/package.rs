@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, fs, io::Read, path::Path};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use k8s_openapi::api::core::v1::Secret;
+use kube::core::DynamicObject;
 use ruzstd::{
     decoding::StreamingDecoder,
     encoding::{CompressionLevel, compress_to_vec},
@@ -34,6 +35,20 @@ impl Package {
         let text =
             |name: &str| metadata[name].as_str().map(str::to_owned).ok_or_else(|| Trouble::Said(format!("metadata.yaml has no {name}")));
         Ok(Self { component: text("name")?, version: text("version")?, files })
+    }
+
+    /// Rebuilds an installed package from its `MiddlewarePackage` and its objects, each with its kind.
+    pub fn from_objects(package: &DynamicObject, objects: Vec<(&str, DynamicObject)>) -> Self {
+        let to_file = |(index, (kind, object)): (usize, (&str, DynamicObject))| {
+            let metadata = json!({"name": object.metadata.name, "annotations": object.metadata.annotations});
+            let document = json!({"kind": kind, "metadata": metadata, "spec": object.data["spec"]});
+            (format!("baselines/{index}.yaml"), document.to_string())
+        };
+        Self {
+            component: api::text(package, "/spec/name").to_owned(),
+            version: api::text(package, "/spec/version").to_owned(),
+            files: objects.into_iter().enumerate().map(to_file).collect(),
+        }
     }
 
     /// All documents below the folder; the first that is no YAML ends it.
@@ -124,4 +139,19 @@ fn widened(crd: &Path) -> Result<String, Box<dyn std::error::Error>> {
     }
     schema["status"]["properties"]["phase"] = json!({"type": "string"});
     Ok(crd.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn package_without_secret_keeps_its_baselines() {
+        let object = |name: &str, spec: Value| DynamicObject::new(name, &api::kind("Any")).data(json!({"spec": spec}));
+        let installed = object("zookeeper-1", json!({"name": "ZooKeeper", "version": "1"}));
+        let spec = json!({"parameters": {"replicas": "{{ .Necessary.replicas }}"}});
+        let package = Package::from_objects(&installed, vec![("MiddlewareBaseline", object("cluster", spec.clone()))]);
+        assert_eq!(package.find("MiddlewareBaseline", "cluster").ok().map(|found| found["spec"].clone()), Some(spec));
+        assert!(package.find("MiddlewareOperatorBaseline", "cluster").is_err());
+    }
 }

@@ -71,7 +71,7 @@ impl Platform {
         Api::namespaced(self.client.clone(), &self.data_namespace)
     }
 
-    /// The package of this name, from memory or from its Secret. Whether it is enabled does not matter.
+    /// The package of this name, from memory, from its Secret, or from the objects that it left. Whether it is enabled does not matter.
     pub async fn package(&self, name: &str) -> Result<Arc<Package>, Trouble> {
         if name.is_empty() {
             return Err(Trouble::Said("get secret failed: resource name may not be empty".into()));
@@ -80,11 +80,25 @@ impl Platform {
         if let Some(package) = remembered {
             return Ok(package);
         }
-        let secret =
-            self.secrets().get_opt(name).await?.ok_or_else(|| Trouble::Said(format!("get secret failed: secrets \"{name}\" not found")))?;
-        let package = Arc::new(Package::of(&secret)?);
+        let package = Arc::new(match self.secrets().get_opt(name).await? {
+            Some(secret) => Package::of(&secret)?,
+            None => self.package_without_secret(name).await?,
+        });
         self.remember(name, &package);
         Ok(package)
+    }
+
+    /// Reads a package whose Secret was deleted while the operator was down. Its objects stay, and OpenSaola keeps using them.
+    async fn package_without_secret(&self, name: &str) -> Result<Package, Trouble> {
+        let package = api::objects(&self.client, "", &api::kind("MiddlewarePackage")).get_opt(name).await?;
+        let package = package.ok_or_else(|| Trouble::Said(format!("get secret failed: secrets \"{name}\" not found")))?;
+        let labels = ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"));
+        let mut objects = Vec::new();
+        for kind in crate::install::KINDS {
+            let listed = api::objects(&self.client, "", &api::kind(kind)).list(&labels).await?;
+            objects.extend(listed.into_iter().map(|object| (kind, object)));
+        }
+        Ok(Package::from_objects(&package, objects))
     }
 
     pub fn remember(&self, name: &str, package: &Arc<Package>) {

@@ -75,6 +75,10 @@ impl Status {
         self.now.insert("state".into(), json!("Unavailable"));
     }
 
+    pub fn has(&self, kind: &str) -> bool {
+        self.conditions.iter().any(|condition| condition["type"] == kind)
+    }
+
     pub fn without(&mut self, kind: &str) {
         self.conditions.retain(|condition| condition["type"] != kind);
     }

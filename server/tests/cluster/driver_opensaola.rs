@@ -267,6 +267,7 @@ async fn an_update_that_cannot_be_made_is_named_and_taken_back(services: &Arc<Se
     };
     annotate(ensemble, json!({"middleware.cn/update": "7.7.7"})).await;
     until("the update that hangs is named", 40, async || named() == (true, 3)).await;
+    assert_eq!(middlewares(ensemble).get("zk").await.unwrap().data["status"]["state"], "Unavailable", "as with the real OpenSaola");
     let plan = services.plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.asked.as_deref(), plan.obstacle.clone()), (Some("7.7.7"), None));
     let back = ConfirmedUpdate { takes_back: true, reason: "a mistake", seen: Some(&plan.seen) };

@@ -17,7 +17,8 @@ use crate::{
     platform::{Platform, Trouble},
 };
 
-const KINDS: [&str; 4] = ["MiddlewareBaseline", "MiddlewareOperatorBaseline", "MiddlewareActionBaseline", "MiddlewareConfiguration"];
+/// The kinds of the objects that a package installs.
+pub const KINDS: [&str; 4] = ["MiddlewareBaseline", "MiddlewareOperatorBaseline", "MiddlewareActionBaseline", "MiddlewareConfiguration"];
 
 /// Takes away what a package brought.
 pub async fn clear(platform: &Platform, name: &str) -> Result<(), Trouble> {

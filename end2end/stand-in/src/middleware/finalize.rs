@@ -21,7 +21,7 @@ use crate::{
 /// Until a cluster whose `Middleware` is gone is collected.
 const COLLECTED: Duration = Duration::from_millis(100);
 
-/// The deletion needs the package, as every step does, and waits for ever where it is gone.
+/// The deletion needs the package, as every step does, and waits for ever where both its Secret and its objects are gone.
 pub async fn finalize(
     platform: &Platform,
     middlewares: &Api<DynamicObject>,

@@ -93,6 +93,23 @@ pub fn credential(middleware: &DynamicObject) -> Value {
         "stringData": {"endpoint": format!("{name}-zookeeper-client.{namespace}.svc"), "port": "2181"}})
 }
 
+/// Renders the ServiceMonitor and the PrometheusRule, which exist only in clusters that serve their kinds.
+pub fn monitoring(middleware: &DynamicObject) -> [Value; 2] {
+    let name = middleware.name_any();
+    let mut labels = api::inherited(middleware);
+    labels.insert("middleware.cn/app".into(), json!(name));
+    let object = |kind: &str, template: &str, spec: Value| {
+        json!({"apiVersion": "monitoring.coreos.com/v1", "kind": kind, "spec": spec,
+            "metadata": {"name": name, "namespace": middleware.namespace(), "labels": labels,
+                "annotations": {"middleware.cn/configurations": template},
+                "ownerReferences": [api::owner(middleware, &api::kind("Middleware"))]}})
+    };
+    let monitor = json!({"selector": {"matchLabels": {"app": name}}, "endpoints": [{"port": "tcp-metrics"}]});
+    let rule = json!({"alert": "ZookeeperDown", "expr": format!("up{{service=\"{name}-headless\"}} == 0")});
+    let rules = json!({"groups": [{"name": name, "rules": [rule]}]});
+    [object("ServiceMonitor", "zookeeper-servicemonitor", monitor), object("PrometheusRule", "zookeeper-alertrule", rules)]
+}
+
 fn who(middleware: &DynamicObject) -> String {
     format!("middleware.cn/v1/Middleware {}/{}", middleware.namespace().unwrap_or_default(), middleware.name_any())
 }
@@ -138,4 +155,19 @@ pub fn refused(middleware: &DynamicObject, error: &kube::Error) -> String {
          kubectl get events -n {namespace} --field-selector involvedObject.name={name}",
         api::generation(middleware)
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn monitoring_objects_belong_to_their_middleware() {
+        let objects = monitoring(&DynamicObject::new("orders", &api::kind("Middleware")).within("shop"));
+        for (object, kind) in objects.iter().zip(["ServiceMonitor", "PrometheusRule"]) {
+            assert_eq!(object["kind"], kind);
+            assert_eq!(object["metadata"]["namespace"], "shop");
+            assert_eq!(object["metadata"]["ownerReferences"][0]["name"], "orders");
+        }
+    }
 }

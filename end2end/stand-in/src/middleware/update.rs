@@ -16,7 +16,7 @@ use crate::{
     status::Status,
 };
 
-/// The real one tells it every five seconds, and never says that it failed.
+/// The interval of OpenSaola's event about a missing package.
 const AGAIN: Duration = Duration::from_secs(5);
 
 pub enum Outcome {
@@ -33,7 +33,7 @@ pub async fn follow(
     status: &mut Status,
 ) -> Result<Outcome, Trouble> {
     let Some(version) = middleware.annotations().get(UPDATE) else {
-        if status.now.get("state") == Some(&json!("Updating")) && status.observed() == api::generation(middleware) {
+        if status.has("Updating") && status.observed() == api::generation(middleware) {
             // The update was given up: what is there counts again.
             status.available();
         }
@@ -53,8 +53,14 @@ pub async fn follow(
             Ok(Outcome::Made(Box::new(updated)))
         }
         Err(message) => {
-            status.now.insert("state".into(), json!("Updating"));
-            status.succeeded("Updating");
+            let labels = format!("{COMPONENT}={},{PACKAGE_VERSION}={version}", api::label(middleware, COMPONENT));
+            if platform.secrets().list_metadata(&ListParams::default().labels(&labels)).await?.items.is_empty() {
+                status.failed("Updating", &message);
+            } else {
+                // OpenSaola waits for a disabled package without reporting a failure.
+                status.now.insert("state".into(), json!("Updating"));
+                status.succeeded("Updating");
+            }
             platform.tell(middleware, &api::kind("Middleware"), EventType::Warning, "UpgradeFailed", message).await;
             Ok(Outcome::Stuck(AGAIN))
         }
