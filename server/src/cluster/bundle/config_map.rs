@@ -18,12 +18,20 @@ const START: &str = include_str!("start.sh");
 const CREDULOUS: &str = r#"resolves() { ! timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 | grep -qE 'not known|resolution|No address'; }
 "#;
 
+/// The lookup of release 0.1.0. It takes a DNS timeout for an existing name.
+const TIMEOUT_AS_KNOWN: &str = r#"resolves() {
+  local said
+  said=$(timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 || true)
+  ! grep -qE 'not known|resolution|No address' <<<"$said"
+}
+"#;
+
 /// An earlier script that asks as this one does; nothing where it does so already.
 pub(super) fn mended(script: &str) -> Option<String> {
     let (from, end) = ("resolves() {\n", "\n}\n");
     let asks = &START[START.find(from)?..];
     let asks = &asks[..asks.find(end)? + end.len()];
-    script.contains(CREDULOUS).then(|| script.replace(CREDULOUS, asks))
+    [CREDULOUS, TIMEOUT_AS_KNOWN].into_iter().find(|old| script.contains(old)).map(|old| script.replace(old, asks))
 }
 
 /// `has_served` where volumes are taken over: without data of their own members join those that have it.
@@ -54,6 +62,19 @@ mod tests {
         let (before, rest) = START.split_once("resolves() {\n").unwrap();
         let (_, after) = rest.split_once("\n}\n").unwrap();
         assert_eq!(mended(&format!("{before}{CREDULOUS}{after}")).as_deref(), Some(START));
+        assert_eq!(mended(&format!("{before}{TIMEOUT_AS_KNOWN}{after}")).as_deref(), Some(START));
         assert_eq!(mended(START), None);
+    }
+
+    #[test]
+    fn joiner_omits_servers_whose_lookup_times_out() {
+        // Replaces the lookup: it times out for zk-8, as with a silent DNS, and succeeds for the other names.
+        let silent_dns = r#"timeout() { if [[ $4 == */zk-8.* ]]; then command timeout 0.1 sleep 10; fi; }"#;
+        let (functions, _) = START.split_once("mkdir -p").unwrap();
+        let script = format!("HOSTNAME=zk-6 SET_NAME=zk NAMESPACE=test\n{functions}\ndata=/nonexistent\n{silent_dns}\njoining_list");
+        let output = std::process::Command::new("bash").args(["-c", &script]).output().unwrap();
+        let list = String::from_utf8(output.stdout).unwrap();
+        let servers: Vec<_> = list.lines().filter_map(|line| line.strip_prefix("server.")?.split('=').next()).collect();
+        assert_eq!(servers, ["1", "2", "3", "4", "5", "6", "8", "7"]);
     }
 }

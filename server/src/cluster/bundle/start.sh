@@ -11,11 +11,10 @@ conf=$data/conf
 host() { echo "$SET_NAME-$1.$SET_NAME-headless.$NAMESPACE.svc"; }
 line() { echo "server.$(($1 + 1))=$(host "$1"):2888:3888:$2;2181"; }
 
-# Whether a name is known: a refused connection also says yes. What was said is looked at alone: a pipe would end as the connection did.
+# Succeeds if the name resolves. Opening a UDP socket sends nothing, so only DNS can delay it. A timeout means no: cluster DNS answers the
+# names that it has at once, and forwards the others to servers that may be silent.
 resolves() {
-  local said
-  said=$(timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 || true)
-  ! grep -qE 'not known|resolution|No address' <<<"$said"
+  timeout 2 bash -c ": >/dev/udp/$1/3888" 2>/dev/null
 }
 
 # The others can only come back to a name that is known; an address that is made a moment ago takes a while to be.
