@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::SizeChoice;
 use crate::{
-    model::plan::Plan,
+    model::plan::{Plan, scale::needs_typed_name},
     parts::{PageTitle, PlanAsk, PlanView},
     routes, server_fns,
     state::{use_ensemble_name, use_query, use_returned},
@@ -52,7 +52,7 @@ fn Planned(to: u16) -> impl IntoView {
             action: routes::scale(&plan.ensemble, ""),
             again: routes::scale(&plan.ensemble, &to.to_string()),
             back: routes::ensemble(&plan.ensemble),
-            typed: (usize::from(to) < plan.now.voters.len()).then(|| plan.ensemble.name.clone()),
+            typed: needs_typed_name(&plan.now, to).then(|| plan.ensemble.name.clone()),
             hidden: vec![("to", to.to_string())],
         };
         view! { <PlanView plan ask returned=returned.get_untracked() reason replan/> }

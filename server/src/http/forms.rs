@@ -105,7 +105,7 @@ pub async fn scale(
     Form(ConfirmScale { typed, form }): Form<ConfirmScale>,
 ) -> Response {
     let asked = match form.to.trim().parse() {
-        Ok(to) if services.shrinks(&name, to) => {
+        Ok(to) if services.scale_needs_typed_name(&name, to) => {
             services.request_typed(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
         }
         _ => services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await,

@@ -78,9 +78,9 @@ impl Services {
         self.audited(cx, intent.action(), name, reason, asked).await
     }
 
-    /// Whether this size has fewer voters than the ensemble. A size that no ensemble can have is left to the plan.
-    pub fn shrinks(&self, name: &EnsembleName, to: u16) -> bool {
-        SizeFault::of(to).is_none() && self.status_of(name).is_ok_and(|status| to < status.quorum.voters)
+    /// Whether scaling the ensemble as it is now must be confirmed by typing its name.
+    pub fn scale_needs_typed_name(&self, name: &EnsembleName, to: u16) -> bool {
+        self.status_of(name).is_ok_and(|status| app::model::plan::scale::needs_typed_name(&status.strip, to))
     }
 
     fn to_be_typed(&self, name: &EnsembleName, intent: &Intent) -> String {

@@ -8,7 +8,7 @@ mod route;
 
 use super::{Guard, GuardFact, Intent, Plan, Situation, Step, copies, guards, rehearsal::Rehearsal};
 use crate::model::{
-    MyId,
+    MyId, Quorum, Strip,
     driver::Layout,
     member::{Member, MemberState},
     owner_trouble::OwnerTrouble,
@@ -51,6 +51,11 @@ pub fn plan(s: &Situation<'_>, to: u16) -> Plan {
     guards.extend(on_the_way(s, &rehearsed.steps));
     guards.extend(losses(s, &rehearsed.steps, to));
     Plan::new(s, Intent::Scale { to }, guards, rehearsed)
+}
+
+/// Whether a change to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which blocks it.
+pub fn needs_typed_name(now: &Strip, to: u16) -> bool {
+    SizeFault::of(to).is_none() && usize::from(to) < now.voters.len()
 }
 
 /// What stands in the way of any change of size, whatever the target.
@@ -122,7 +127,7 @@ fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
 
 /// What a smaller ensemble loses.
 fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
-    let survives = |voters: u16| voters.saturating_sub(1) / 2;
+    let survives = |voters: u16| Quorum { voters, serving: voters }.survives().unwrap_or_default();
     let (before, after) = (survives(s.voters().count() as u16), survives(to));
     let mut guards = Vec::new();
     if after < before && steps.len() > 1 {

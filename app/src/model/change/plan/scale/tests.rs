@@ -129,3 +129,9 @@ fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_
     }
     assert!(asked > 300, "{asked} plans were looked at");
 }
+
+#[test]
+fn only_a_valid_smaller_size_needs_the_typed_name() {
+    let now = ensemble(5).status.strip;
+    assert_eq!([0, 1, 2, 3, 5, 7].map(|to| super::needs_typed_name(&now, to)), [false, true, false, true, false, false]);
+}
