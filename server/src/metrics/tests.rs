@@ -30,7 +30,8 @@ const AT: Timestamp = Timestamp::from_ms(1_795_442_540_000);
 /// An ensemble whose leader has every number.
 fn orders(health: Health, underway: Option<Underway>) -> Arc<EnsembleStatus> {
     let load = Load { pending_syncs: Some(0), most_fds: Some(1_000), ..Load::default() };
-    let mntr = Mntr { data_size: Some(1 << 20), open_fds: Some(250), load, ..Mntr::default() };
+    // With its 400 znodes, the tree takes 1 MiB.
+    let mntr = Mntr { data_size: Some((1 << 20) - 400 * 300), open_fds: Some(250), load, ..Mntr::default() };
     let mut status = ensemble("orders").voters(3).leader(1).mntr(1, mntr, Source::Mntr).status();
     status.members[0].behind = Some(0);
     status.members[0].mntr.as_mut().unwrap().value.load.latency = Some(25);

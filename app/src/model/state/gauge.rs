@@ -1,6 +1,6 @@
 //! The numbers of a member that people alert on. Alerts, forecasts and `/metrics` all read them here.
 
-use crate::model::{Member, MemberState, Timestamp, timestamp::DAY};
+use crate::model::{Member, MemberState, Timestamp, heap, timestamp::DAY};
 
 /// What is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,7 +107,7 @@ impl Gauge {
             Self::Connections => member.clients()?.into(),
             Self::ConnectionLimit => percent(survey.crowd?.busiest.min(member.clients()?).into(), survey.crowd?.limit.into())?,
             Self::FileDescriptors => percent(mntr?.open_fds?, mntr?.load.most_fds?)?,
-            Self::Heap => percent(mntr?.data_size?, u64::from(survey.heap_mb?) << 20)?,
+            Self::Heap => percent(heap::tree_size(mntr?.data_size?, srvr?.znodes), u64::from(survey.heap_mb?) << 20)?,
             Self::Epoch => srvr.filter(|_| member.state == MemberState::Leader)?.zxid.used_percent().into(),
             Self::Volume => survey.usage.volume? * 100.0,
             Self::Cpu => survey.usage.cpu? * 100.0,
