@@ -70,9 +70,26 @@ pub enum Finding {
     /// The data of these members does not outlive their pods, and nobody declared it so; `last` says that there is only one voter.
     DataInPods { members: Vec<MyId>, last: bool },
     /// Something is known against the release of ZooKeeper that it runs: `release::Known` says what.
-    ReleaseFlawed { version: String },
+    ReleaseFlawed {
+        version: String,
+        /// Whether an OpenSaola package determines the release, so that no upgrade is possible.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_packaged: bool,
+    },
     /// Nothing is fixed any more in the branch of the release that it runs.
-    ReleaseEnded { version: String },
+    ReleaseEnded {
+        version: String,
+        /// Whether an OpenSaola package determines the release, so that no upgrade is possible.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_packaged: bool,
+    },
+    /// The release has published vulnerabilities: `release::vulnerabilities` lists them.
+    ReleaseVulnerable {
+        version: String,
+        /// Whether an OpenSaola package determines the release, so that no upgrade is possible.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_packaged: bool,
+    },
     /// The data takes more than a third of the heap, both in MiB: all members hold the same, and fail alike.
     HeapCrowded { data_mb: u32, heap_mb: u32 },
     /// The heap may grow to the container's memory limit, or beyond it. Both are in MiB.
@@ -206,6 +223,7 @@ impl Finding {
             | Finding::DataInPods { .. }
             | Finding::ReleaseFlawed { .. }
             | Finding::ReleaseEnded { .. }
+            | Finding::ReleaseVulnerable { .. }
             | Finding::HeapCrowded { .. }
             | Finding::HeapAboveLimit { .. }
             | Finding::OomKilled { .. }

@@ -70,6 +70,26 @@ impl Known {
     }
 }
 
+/// The gravest of Apache's advisories up to November 2026, each with the last affected patch of 3.8 and of 3.9.
+const ADVISORIES: [(&str, u32, u32); 6] = [
+    ("CVE-2026-24281", 5, 4),
+    ("CVE-2026-24308", 5, 4),
+    ("CVE-2026-59739", 6, 5),
+    ("CVE-2026-79993", 6, 5),
+    ("CVE-2026-100300", 7, 6),
+    ("CVE-2026-100302", 7, 6),
+];
+
+/// Returns the known vulnerabilities of a release, and the first release of its branch without them.
+///
+/// Older branches aren't listed, because they are reported as out of support.
+pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str)> {
+    let (3, minor @ (8 | 9), patch) = number(version)? else { return None };
+    let affecting = ADVISORIES.iter().filter(|(_, last_3_8, last_3_9)| patch <= if minor == 8 { *last_3_8 } else { *last_3_9 });
+    let ids: Vec<_> = affecting.map(|(id, ..)| *id).collect();
+    (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
+}
+
 /// Whether the AdminServer of a release has commands that copy and replace the whole database.
 pub fn has_copies(version: &str) -> bool {
     number(version).is_some_and(|number| number >= (3, 9, 0))
@@ -104,11 +124,28 @@ mod tests {
             ("3.8.4", Some(F::LosesWrites)),
             ("3.7.2", Some(F::LosesWrites)),
             ("3.7.0", Some(F::LosesWrites)),
+            ("3.6.4", Some(F::LosesWrites)),
             ("3.6.3", Some(F::Ended)),
             ("3.4.14", Some(F::Ended)),
             ("latest", None),
         ] {
             assert_eq!(flaw(version), expected, "{version}");
+        }
+    }
+
+    #[test]
+    fn vulnerabilities_end_with_the_release_that_fixes_them() {
+        for (version, expected) in [
+            ("3.9.4-jre-17", Some((6, "3.9.7"))),
+            ("3.9.5", Some((4, "3.9.7"))),
+            ("3.9.6", Some((2, "3.9.7"))),
+            ("3.9.7", None),
+            ("3.8.5", Some((6, "3.8.8"))),
+            ("3.8.8", None),
+            ("3.7.2", None),
+            ("latest", None),
+        ] {
+            assert_eq!(vulnerabilities(version).map(|(ids, fixed)| (ids.len(), fixed)), expected, "{version}");
         }
     }
 

@@ -82,6 +82,7 @@ fn kind(word: &str) -> &'static str {
         "data_in_pods" => "Data in pods",
         "release_flawed" => "Release with known bugs",
         "release_unsupported" => "Unsupported release",
+        "release_vulnerable" => "Release with known vulnerabilities",
         "heap_above_limit" => "Heap above the memory limit",
         "oom_killed" => "OOMKilled",
         "heap_fills" => "Heap too small for the data",
@@ -168,8 +169,9 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::SingleMember => "Single member: no redundancy.".into(),
         Finding::EvenVoters { voters } => format!("{voters} voters tolerate no more failures than {}.", voters.saturating_sub(1)),
         Finding::MixedVersions { versions } => format!("Members run different versions: {}.", versions.join(", ")),
-        Finding::ReleaseFlawed { version } => release::flaw(version),
-        Finding::ReleaseEnded { version } => release::ended(version),
+        Finding::ReleaseFlawed { version, .. } => release::flaw(version),
+        Finding::ReleaseEnded { version, .. } => release::ended(version),
+        Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
         Finding::HeapCrowded { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
@@ -305,7 +307,12 @@ fn advice(finding: &Finding) -> &'static str {
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
         | Finding::CopiesOpen { .. } => risk::advice(finding),
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } => "upgrade to that release.",
+        Finding::ReleaseFlawed { is_packaged: true, .. }
+        | Finding::ReleaseEnded { is_packaged: true, .. }
+        | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
+            "the OpenSaola package determines the release. Ask its maintainers for a newer one, or restore a backup into a new ensemble without OpenSaola."
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "upgrade to that release.",
         Finding::Unprotected => {
             "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart."
         }

@@ -1,6 +1,6 @@
 //! What is known against releases of ZooKeeper, in English.
 
-use crate::model::release::{Known, ReleaseFlaw};
+use crate::model::release::{Known, ReleaseFlaw, vulnerabilities};
 
 /// A whole sentence; empty where nothing is known.
 pub fn flaw(version: &str) -> String {
@@ -19,5 +19,12 @@ pub fn flaw(version: &str) -> String {
 pub fn ended(version: &str) -> String {
     Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
         format!("ZooKeeper {version} is out of support: no fixes since {since}. {fixed} is supported.")
+    })
+}
+
+/// Names the vulnerabilities of a release; empty if none is known.
+pub fn vulnerable(version: &str) -> String {
+    vulnerabilities(version).map_or_else(String::new, |(ids, fixed)| {
+        format!("ZooKeeper {version} has known vulnerabilities, including {}. {fixed} fixes them.", ids.join(", "))
     })
 }

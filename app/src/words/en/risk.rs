@@ -9,7 +9,7 @@ use crate::{
 pub fn fact(finding: &Finding) -> String {
     match finding {
         Finding::HeapCrowded { data_mb, heap_mb } => {
-            format!("Data uses {data_mb} MiB of each member's {heap_mb} MiB heap, not counting object overhead.")
+            format!("Data uses about {data_mb} MiB of each member's {heap_mb} MiB heap, with the overhead per znode.")
         }
         Finding::HeapAboveLimit { heap_mb, limit_mb } => format!(
             "The heap may grow to {heap_mb} MiB in a container limited to {limit_mb} MiB, so the kernel will kill members as they fill it."

@@ -82,6 +82,7 @@ fn kind(word: &str) -> &'static str {
         "data_in_pods" => "数据保存在 Pod 中",
         "release_flawed" => "版本有已知缺陷",
         "release_unsupported" => "版本已停止维护",
+        "release_vulnerable" => "版本存在已知漏洞",
         "heap_above_limit" => "堆内存超过内存限制",
         "oom_killed" => "因内存不足被终止",
         "heap_fills" => "堆内存相对数据过小",
@@ -159,8 +160,9 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::SingleMember => "只有一个成员：承受不了任何故障。".into(),
         Finding::EvenVoters { voters } => format!("{voters} 个投票成员能承受的故障并不比 {} 个多。", voters.saturating_sub(1)),
         Finding::MixedVersions { versions } => format!("成员运行着不同的版本：{}。", versions.join("、")),
-        Finding::ReleaseFlawed { version } => release::flaw(version),
-        Finding::ReleaseEnded { version } => release::ended(version),
+        Finding::ReleaseFlawed { version, .. } => release::flaw(version),
+        Finding::ReleaseEnded { version, .. } => release::ended(version),
+        Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
         Finding::HeapCrowded { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }
@@ -269,7 +271,12 @@ fn advice(finding: &Finding) -> &'static str {
         | Finding::ClockDiffers { .. }
         | Finding::AclsSkipped { .. }
         | Finding::CopiesOpen { .. } => risk::advice(finding),
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } => "升级到该版本。",
+        Finding::ReleaseFlawed { is_packaged: true, .. }
+        | Finding::ReleaseEnded { is_packaged: true, .. }
+        | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
+            "版本由 OpenSaola 软件包决定。请向其维护者索取更新的版本，或把备份恢复到不使用 OpenSaola 的新集群。"
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "升级到该版本。",
         Finding::Unprotected => "检查 Menagerie 是否有权修改该命名空间中的 ConfigMap 和 StatefulSet；之后它会自行加上保护，无需重启。",
         Finding::RolloutRunning { .. } => "等待发布结束。",
         Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } => "计划一次重启；成员不会自动重启。",

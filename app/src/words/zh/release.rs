@@ -1,6 +1,6 @@
 //! What is known against releases of ZooKeeper, in Chinese.
 
-use crate::model::release::{Known, ReleaseFlaw};
+use crate::model::release::{Known, ReleaseFlaw, vulnerabilities};
 
 /// A whole sentence; empty where nothing is known.
 pub fn flaw(version: &str) -> String {
@@ -18,4 +18,10 @@ pub fn ended(version: &str) -> String {
     Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
         format!("ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。")
     })
+}
+
+/// Names the vulnerabilities of a release; empty if none is known.
+pub fn vulnerable(version: &str) -> String {
+    vulnerabilities(version)
+        .map_or_else(String::new, |(ids, fixed)| format!("ZooKeeper {version} 存在已知漏洞，包括 {}。{fixed} 已修复。", ids.join("、")))
 }

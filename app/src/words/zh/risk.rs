@@ -9,7 +9,7 @@ use crate::{
 pub fn fact(finding: &Finding) -> String {
     match finding {
         Finding::HeapCrowded { data_mb, heap_mb } => {
-            format!("每个成员的堆内存为 {heap_mb} MiB，仅数据就占 {data_mb} MiB，对象开销还未计入。")
+            format!("每个成员的堆内存为 {heap_mb} MiB，数据连同每个 znode 的开销约占 {data_mb} MiB。")
         }
         Finding::HeapAboveLimit { heap_mb, limit_mb } => {
             format!("堆内存可增长到 {heap_mb} MiB，而容器的限制为 {limit_mb} MiB，成员用满后会被内核终止。")

@@ -2,6 +2,7 @@
 
 use app::model::{
     Timestamp,
+    driver::DriverKind,
     finding::Finding,
     release::{Known, ReleaseFlaw},
 };
@@ -17,7 +18,8 @@ pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], leader: Option<usiz
     let version = leader.and_then(Sight::fresh).map(|srvr| srvr.version.clone());
     // That its branch has ended weighs less, and is said apart.
     let is_flawed = |version: &String| Known::against(version).is_some_and(|known| known.flaw != ReleaseFlaw::Ended);
-    let flawed = version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version });
+    let is_packaged = observed.driver == DriverKind::OpenSaola;
+    let flawed = version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });
     let has_led = leader.and_then(|leader| leader.member.since).is_some_and(|since| since.plus_ms(NOTED_MS) < now);
     let unprotected = (observed.formed == Some(false) && has_led).then_some(Finding::Unprotected);
     flawed.into_iter().chain(unprotected).collect()

@@ -1,6 +1,6 @@
 //! What goes well until it does not: data that outgrows the heap, an epoch that ends, doors that stand open, a branch without fixes.
 
-use app::model::{MemberState, Timestamp, finding::Finding, heap, member::Source, release, timestamp::DAY};
+use app::model::{MemberState, Timestamp, driver::DriverKind, finding::Finding, heap, member::Source, release, timestamp::DAY};
 
 use crate::{
     live::projection::Sight,
@@ -14,7 +14,13 @@ const EPOCH_PERCENT: u8 = 90;
 pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, leader: Option<usize>) -> Vec<Finding> {
     let leader = leader.map(|leader| &sights[leader]);
     let skipped = observed.startup.acls_skipped.map(|by| Finding::AclsSkipped { by });
-    let found = [crowded(observed, sights), leader.and_then(epoch), copies(observed, sights, told), skipped, leader.and_then(ended)];
+    let found = [
+        crowded(observed, sights),
+        leader.and_then(epoch),
+        copies(observed, sights, told),
+        skipped,
+        leader.and_then(|leader| outdated(observed, leader)),
+    ];
     found.into_iter().flatten().collect()
 }
 
@@ -30,7 +36,8 @@ pub fn of_memory(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timesta
 
 fn crowded(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Option<Finding> {
     let heap_mb = observed.startup.heap_mb?;
-    let sizes = sights.iter().filter_map(|sight| sight.fresh().and(sight.member.mntr.as_ref())?.value.data_size);
+    let sizes =
+        sights.iter().filter_map(|sight| Some(heap::tree_size(sight.member.mntr.as_ref()?.value.data_size?, sight.fresh()?.znodes)));
     heap::crowds(sizes.max()?, heap_mb).map(|data_mb| Finding::HeapCrowded { data_mb, heap_mb })
 }
 
@@ -57,7 +64,12 @@ fn admin_answers(sights: &[Sight<'_>], told: &Told) -> bool {
     told_view || sights.iter().any(answered)
 }
 
-fn ended(leader: &Sight<'_>) -> Option<Finding> {
-    let version = &leader.fresh()?.version;
-    release::Known::ended(version).map(|_| Finding::ReleaseEnded { version: version.clone() })
+/// Reports a release that is out of support, or else its vulnerabilities.
+fn outdated(observed: &ObservedEnsemble, leader: &Sight<'_>) -> Option<Finding> {
+    let version = leader.fresh()?.version.clone();
+    let is_packaged = observed.driver == DriverKind::OpenSaola;
+    if release::Known::ended(&version).is_some() {
+        return Some(Finding::ReleaseEnded { version, is_packaged });
+    }
+    release::vulnerabilities(&version).map(|_| Finding::ReleaseVulnerable { version, is_packaged })
 }

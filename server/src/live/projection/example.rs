@@ -84,6 +84,11 @@ pub struct Example {
 }
 
 impl Example {
+    pub fn packaged(mut self) -> Self {
+        self.observed.driver = DriverKind::OpenSaola;
+        self
+    }
+
     /// What was read of its objects.
     pub fn observed(self) -> ObservedEnsemble {
         self.observed
@@ -133,7 +138,7 @@ impl Example {
 
     pub fn says(self, myid: MyId, mode: Mode) -> Self {
         let srvr = Srvr {
-            version: "3.9.4".into(),
+            version: "3.9.7".into(),
             zxid: ZXID,
             latency_avg_ms: 0.4,
             latency_max_ms: 12.0,

@@ -238,11 +238,22 @@ fn an_ensemble_that_serves_and_is_not_protected_against_lost_volumes_is_named_on
 fn a_release_that_loses_data_is_named_and_one_that_is_supported_is_not() {
     let on =
         |version: &str| (1..=3).fold(three(), |example, myid| example.srvr(myid, |srvr| srvr.version = version.into())).status().findings;
-    assert_eq!(on("3.9.3"), [Finding::ReleaseFlawed { version: "3.9.3".into() }]);
-    assert_eq!(on("3.9.4"), []);
-    let ended = |version: &str| Finding::ReleaseEnded { version: version.into() };
-    assert_eq!(on("3.7.2"), [Finding::ReleaseFlawed { version: "3.7.2".into() }, ended("3.7.2")], "what loses data weighs more");
+    let flawed = |version: &str| Finding::ReleaseFlawed { version: version.into(), is_packaged: false };
+    let vulnerable = |version: &str| Finding::ReleaseVulnerable { version: version.into(), is_packaged: false };
+    assert_eq!(on("3.9.3"), [flawed("3.9.3"), vulnerable("3.9.3")]);
+    assert_eq!(on("3.9.4"), [vulnerable("3.9.4")]);
+    assert_eq!(on("3.9.7"), []);
+    let ended = |version: &str| Finding::ReleaseEnded { version: version.into(), is_packaged: false };
+    assert_eq!(on("3.7.2"), [flawed("3.7.2"), ended("3.7.2")], "what loses data weighs more");
     assert_eq!(on("3.6.3"), [ended("3.6.3")]);
+}
+
+#[test]
+fn packaged_release_is_not_advised_to_upgrade() {
+    let example = (1..=3).fold(three().packaged(), |example, myid| example.srvr(myid, |srvr| srvr.version = "3.7.2".into()));
+    let advice: Vec<_> = example.status().findings.iter().map(app::words::ENGLISH.finding.advice).collect();
+    assert_eq!(advice.len(), 2);
+    assert!(advice.iter().all(|advice| advice.contains("package") && !advice.contains("upgrade")), "{advice:?}");
 }
 
 #[test]
@@ -270,7 +281,7 @@ fn small_and_even_ensembles_serve_with_a_word_of_warning() {
     assert_eq!(ensemble("o").voters(1).leader(1).status().findings, [Finding::SingleMember]);
     assert_eq!(ensemble("o").voters(4).leader(1).status().findings, [Finding::EvenVoters { voters: 4 }]);
     let mixed = three().srvr(1, |srvr| srvr.version = "3.8.4".into()).status();
-    assert_eq!(mixed.findings, [Finding::MixedVersions { versions: vec!["3.8.4".into(), "3.9.4".into()] }]);
+    assert_eq!(mixed.findings, [Finding::MixedVersions { versions: vec!["3.8.4".into(), "3.9.7".into()] }]);
 }
 
 #[test]
@@ -282,7 +293,7 @@ fn a_pod_beyond_the_wanted_that_still_votes_counts() {
 #[test]
 fn before_anyone_answers_the_images_tag_is_the_version() {
     let status = three().unreachable(1).unreachable(2).unreachable(3).status();
-    assert_eq!(status.version.as_deref(), Some("3.9.4"));
+    assert_eq!(status.version.as_deref(), Some("3.9.7"));
 }
 
 #[test]

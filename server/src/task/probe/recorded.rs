@@ -30,23 +30,30 @@ fn three((srvr, mntr): (&str, &str), from: Source, startup: Startup) -> Example 
     })
 }
 
+/// Appends the finding that the recorded release always causes.
+fn with_release(mut findings: Vec<Finding>) -> Vec<Finding> {
+    findings.push(Finding::ReleaseVulnerable { version: "3.9.4".into(), is_packaged: false });
+    findings
+}
+
 fn status(startup: Startup) -> EnsembleStatus {
     three((SRVR, MNTR), Source::Mntr, startup).status()
 }
 
 #[test]
 fn data_that_takes_more_than_a_third_of_the_heap_is_named_and_more_than_half_degrades() {
-    let crowded = |heap_mb| vec![Finding::HeapCrowded { data_mb: 214, heap_mb }];
+    // 214 MiB of paths and data, and 57 MiB for 200,020 znodes.
+    let crowded = |heap_mb| vec![Finding::HeapCrowded { data_mb: 271, heap_mb }];
     for (heap_mb, health, findings) in [
         (None, Health::Serves, vec![]),
-        (Some(643), Health::Serves, vec![]),
-        (Some(642), Health::Serves, crowded(642)),
-        (Some(428), Health::Serves, crowded(428)),
-        (Some(427), Health::Degraded, crowded(427)),
+        (Some(815), Health::Serves, vec![]),
+        (Some(814), Health::Serves, crowded(814)),
+        (Some(542), Health::Serves, crowded(542)),
+        (Some(541), Health::Degraded, crowded(541)),
     ] {
         let status = status(Startup { heap_mb, ..Startup::default() });
         assert_eq!((status.health, status.lacks_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
-        assert_eq!(status.findings, findings, "{heap_mb:?}");
+        assert_eq!(status.findings, with_release(findings), "{heap_mb:?}");
         let said = (ENGLISH.verdict)(&status, status.since);
         assert_eq!(said.safe == "raise the heap in the pod template.", health == Health::Degraded, "{}", said.safe);
     }
@@ -62,7 +69,7 @@ fn an_epoch_is_named_when_nine_tenths_of_it_are_used() {
     ] {
         let srvr = SRVR.replace("0x100030d70", zxid);
         let status = three((&srvr, MNTR), Source::Mntr, Startup::default()).status();
-        assert_eq!((status.health, status.findings), (Health::Serves, findings), "{zxid}");
+        assert_eq!((status.health, status.findings), (Health::Serves, with_release(findings)), "{zxid}");
     }
 }
 
@@ -70,7 +77,7 @@ fn an_epoch_is_named_when_nine_tenths_of_it_are_used() {
 fn acls_that_nobody_checks_are_named_and_change_no_verdict() {
     for by in [SkippedBy::Operator, SkippedBy::Settings] {
         let status = status(Startup { acls_skipped: Some(by), ..Startup::default() });
-        assert_eq!((status.health, status.findings), (Health::Serves, vec![Finding::AclsSkipped { by }]));
+        assert_eq!((status.health, status.findings), (Health::Serves, with_release(vec![Finding::AclsSkipped { by }])));
     }
 }
 

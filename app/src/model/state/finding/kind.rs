@@ -35,6 +35,7 @@ impl Finding {
             Finding::DataInPods { .. } => "data_in_pods",
             Finding::ReleaseFlawed { .. } => "release_flawed",
             Finding::ReleaseEnded { .. } => "release_unsupported",
+            Finding::ReleaseVulnerable { .. } => "release_vulnerable",
             Finding::HeapCrowded { .. } => "heap_fills",
             Finding::HeapAboveLimit { .. } => "heap_above_limit",
             Finding::OomKilled { .. } => "oom_killed",
@@ -65,6 +66,7 @@ impl Finding {
                 | Finding::DataInPods { .. }
                 | Finding::ReleaseFlawed { .. }
                 | Finding::ReleaseEnded { .. }
+                | Finding::ReleaseVulnerable { .. }
                 | Finding::HeapCrowded { .. }
                 | Finding::HeapAboveLimit { .. }
                 | Finding::VolumeFills { .. }
