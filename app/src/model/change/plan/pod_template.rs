@@ -6,7 +6,7 @@ use super::{
     copies::{self, Ending},
     guards, placing,
     rehearsal::Rehearsal,
-    restart::{self, BACK_S},
+    restart::{self, back_s},
     upgrade::operator_pause,
     way_back,
 };
@@ -58,7 +58,7 @@ fn heap_holds(s: &Situation<'_>, changes: &[PodChange]) -> Option<Guard> {
     let number = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
     let heap_mb = number(&change.after).filter(|after| number(&change.before).is_none_or(|before| *after < before))?;
-    let data_mb = heap::crowds(s.status.data_size?, heap_mb)?;
+    let data_mb = heap::crowds(heap::tree_size(s.status.data_size?, s.status.znodes.unwrap_or_default()), heap_mb)?;
     let fact = GuardFact::HeapCrowded { data_mb, heap_mb };
     Some(if data_mb >= heap_mb { Guard::blocks(fact) } else { Guard::warns(fact) })
 }
@@ -112,7 +112,7 @@ fn rehearse(s: &Situation<'_>, changes: &[PodChange]) -> Rehearsal {
     if object.home.rolls_by_itself() {
         // Drawn is the member of the highest number, with which the operator begins; the others follow in the same step.
         let first = s.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(BACK_S));
+        let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(back_s(s)));
         thought.restart(Step::AwaitPods { object }, first, about_s);
     } else {
         restart::each(&mut thought, s);

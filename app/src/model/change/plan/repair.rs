@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use super::{
     DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, Situation, Step, copies, guards,
     rehearsal::Rehearsal,
-    restart::{BACK_S, ELECTION_S},
+    restart::{ELECTION_S, back_s},
 };
 use crate::model::{MyId, driver::DriverKind, image::split, member::Member, owner_trouble::OwnerTrouble};
 
@@ -125,7 +125,7 @@ fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, object: &str, image: &st
     for member in stuck(s) {
         let Some(facts) = member.facts.as_ref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads: false };
-        thought.restart(step, member.myid, BACK_S + s.pace.steady_s);
+        thought.restart(step, member.myid, back_s(s) + s.pace.steady_s);
         thought.writes(format!("Pod {}/{}", s.status.name.namespace, member.pod), vec![DiffLine::Removed(format!("uid: {}", facts.uid))]);
     }
     thought.quiet(Step::AwaitServing { voters: s.voters().count() as u16 }, PASS_S + ELECTION_S);

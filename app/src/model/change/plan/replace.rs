@@ -3,7 +3,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step, Untried, guards, rehearsal::Rehearsal, restart::BACK_S};
+use super::{
+    DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step, Untried, guards,
+    rehearsal::Rehearsal,
+    restart::{BACK_S, back_s},
+};
 use crate::model::{MemberState, MyId, Quorum, driver::Layout, finding::Finding, member::Member, storage::Place};
 
 /// What Kubernetes says of a claim whose volume is there no more.
@@ -174,7 +178,7 @@ fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, lost: LostMember) {
     let pod = lost.uid.as_ref().map(|uid| gone("Pod", &lost.pod, uid));
     thought.quiet(Step::CheckAgain, 1);
     let vote_s = if s.status.driver.members_take_their_vote() { BACK_S } else { 0 };
-    thought.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, 2 * BACK_S + vote_s + s.pace.steady_s);
+    thought.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, back_s(s) + BACK_S + vote_s + s.pace.steady_s);
     for (object, lines) in claims.chain(pod) {
         thought.writes(object, lines);
     }

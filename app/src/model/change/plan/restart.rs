@@ -14,7 +14,7 @@ use super::{
 };
 use crate::model::{
     MyId,
-    driver::Layout,
+    driver::{DriverKind, Layout},
     finding::Finding,
     member::{Member, MemberState},
     owner_trouble::OwnerTrouble,
@@ -24,6 +24,22 @@ use crate::model::{
 pub(super) const BACK_S: u16 = 8;
 /// Writes stop during the election after a leader went (measured: 1.1 to 1.9 s).
 pub(super) const ELECTION_S: u16 = 2;
+
+/// The start of a member of pravega's operator, with its default probes (measured: 61 to 64 s for two members).
+pub(super) const PRAVEGA_START_S: u16 = 30;
+/// The stop hook of pravega's image waits this long while clients are connected.
+const PRAVEGA_DRAIN_S: u16 = 30;
+
+/// Estimates the seconds from the deletion of a pod until its server follows again.
+pub(super) fn back_s(s: &Situation<'_>) -> u16 {
+    match s.status.driver {
+        DriverKind::Pravega | DriverKind::OpenSaola if s.status.clients.is_some_and(|clients| clients > 0) => {
+            PRAVEGA_DRAIN_S + PRAVEGA_START_S
+        }
+        DriverKind::Pravega | DriverKind::OpenSaola => PRAVEGA_START_S,
+        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign => BACK_S,
+    }
+}
 
 /// What a restart of every member would do.
 pub fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
@@ -46,6 +62,15 @@ fn by_panel(s: &Situation<'_>) -> Plan {
     let faults = lasting_faults(s);
     let mut rehearsed = rehearse(s).end();
     if !faults.is_empty() {
+        // The operation waits at the first faulty member, so no later step finds the ensemble better than it is now.
+        let is_faulty = |myid: &MyId| {
+            faults.iter().any(|guard| matches!(&guard.fact, GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)))
+        };
+        let from_faulty =
+            rehearsed.steps.iter_mut().skip_while(|planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)));
+        for planned in from_faulty.skip(1) {
+            planned.during = s.status.strip.clone();
+        }
         rehearsed.after = s.status.strip.clone();
     }
     guards.extend(faults);
@@ -168,7 +193,7 @@ pub(super) fn those(thought: &mut Rehearsal, s: &Situation<'_>, is_one: impl Fn(
         let leads = Some(member.myid) == leader;
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads };
         let election_s = if leads { ELECTION_S } else { 0 };
-        thought.restart(step, member.myid, BACK_S + election_s + s.pace.steady_s);
+        thought.restart(step, member.myid, back_s(s) + election_s + s.pace.steady_s);
         thought.writes(format!("Pod {}/{}", s.status.name.namespace, member.pod), vec![DiffLine::Removed(format!("uid: {}", facts.uid))]);
     }
 }

@@ -1,7 +1,7 @@
 //! The plan of a restart that whoever runs the ensemble carries out: it is told once, and goes by number, whoever leads. It waits for Ready in
 //! Kubernetes and not for a quorum, and nobody holds it back once it has begun. So every voter has to serve before it is told.
 
-use super::{BACK_S, quorum_stops, writes_pause};
+use super::{back_s, quorum_stops, writes_pause};
 use crate::model::{
     driver::Layout,
     member::Member,
@@ -75,7 +75,7 @@ fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, triggers: &[RestartTrigg
         thought.writes(format!("{kind} {}/{name}", s.status.name.namespace), lines);
         // Drawn is the member of the highest number, with which it begins; the others follow in the same step.
         let first = members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let about_s = (pods.len() as u16).saturating_mul(BACK_S).saturating_add(s.pace.steady_s);
+        let about_s = (pods.len() as u16).saturating_mul(back_s(s)).saturating_add(s.pace.steady_s);
         thought.restart(Step::AwaitRestart { object: trigger.object(), pods }, first, about_s);
     }
     thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);

@@ -241,4 +241,14 @@ fn plan_warns_of_a_fault_that_outlives_the_restart_and_promises_no_cure() {
     let plan = example.restart();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::FaultOutlivesRestart { members: vec![3], fault })));
     assert_eq!(plan.after, plan.now);
+    assert_eq!(plan.steps.last().unwrap().during, plan.after);
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().serving == 2), "{:?}", plan.steps);
+}
+
+#[test]
+fn estimate_counts_slow_start_and_stop_hook_of_pravega() {
+    let first_member_s = |plan: Plan| plan.steps[1].about_s;
+    assert_eq!(first_member_s(ensemble(3).with_clients(5).restart()), 18);
+    assert_eq!(first_member_s(ensemble(3).run_by_an_operator().restart()), 40);
+    assert_eq!(first_member_s(ensemble(3).run_by_an_operator().with_clients(5).restart()), 70);
 }

@@ -3,7 +3,7 @@
 use super::super::{
     DiffLine, Situation, Step,
     rehearsal::Rehearsal,
-    restart::{BACK_S, those},
+    restart::{back_s, those},
 };
 use crate::model::{Member, image::split};
 
@@ -20,7 +20,7 @@ pub(super) fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, version: &str
             thought.writes(in_namespace(s, &size.object), owner_lines(s, image));
             // Drawn is the member of the highest number, with which the operator begins; the others follow in the same step.
             let first = s.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-            let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(BACK_S));
+            let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(back_s(s)));
             thought.restart(Step::AwaitRollout { object: size.object.clone(), version: version.to_owned() }, first, about_s);
         }
         None => {
