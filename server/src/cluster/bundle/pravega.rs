@@ -13,6 +13,9 @@ use super::Names;
 /// member is killed before that.
 pub(super) const GRACE_S: u32 = 90;
 
+/// Without these, the others keep a restarted member's old address for 30 s while its elections back off to a minute.
+const JVM_FLAGS: &str = "-Dsun.net.inetaddr.ttl=2 -Dzookeeper.fastleader.maxNotificationInterval=1600";
+
 pub(super) fn body(names: &Names<'_>) -> Value {
     let spec = names.spec;
     let (repository, tag) = split(&spec.image);
@@ -22,7 +25,7 @@ pub(super) fn body(names: &Names<'_>) -> Value {
         "pod": {
             "resources": {"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}},
             // Read by ZooKeeper's own start script (zkEnv.sh), in MiB.
-            "env": [{"name": "ZK_SERVER_HEAP", "value": spec.heap_mb.to_string()}],
+            "env": [{"name": "ZK_SERVER_HEAP", "value": spec.heap_mb.to_string()}, {"name": "SERVER_JVMFLAGS", "value": JVM_FLAGS}],
             "terminationGracePeriodSeconds": GRACE_S,
         },
     }});

@@ -261,3 +261,12 @@ fn a_member_that_pravegas_operator_removes_has_time_for_its_clients_and_then_for
     assert_eq!(pravega.pointer("/spec/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
     assert_eq!(object(&of_opensaola()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
 }
+
+#[test]
+fn pravega_members_get_short_dns_cache_and_election_backoff() {
+    let object = parts(&name(), &CreateSpec { driver: DriverKind::Pravega, ..spec() }, &Site::default()).pop().unwrap().value;
+    let variable = &object["spec"]["pod"]["env"][1];
+    assert_eq!(variable["name"], "SERVER_JVMFLAGS");
+    let flags = variable["value"].as_str().unwrap();
+    assert!(flags.contains("inetaddr.ttl=2") && flags.contains("maxNotificationInterval=1600"), "{flags}");
+}
