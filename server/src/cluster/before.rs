@@ -5,6 +5,7 @@ mod image;
 mod named;
 mod place;
 mod quota;
+mod resized;
 mod revision;
 mod security;
 
@@ -68,6 +69,12 @@ impl Cluster {
             }
         }
         before
+    }
+
+    /// Whether the namespace enforces Pod Security `restricted`, in any version.
+    pub fn is_restricted(&self, namespace: &str) -> bool {
+        let namespace = self.objects.namespaces.find("", namespace);
+        namespace.is_some_and(|namespace| namespace.metadata.labels.as_ref().is_some_and(security::is_restricted))
     }
 
     async fn set<'a>(&self, leaving: &'a Leaving<'a>, name: &str) -> Option<Set<'a>> {

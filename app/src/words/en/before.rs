@@ -18,6 +18,11 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::QuotaExceeded { quota, resource, used, hard } => {
             format!("ResourceQuota {quota} is exceeded: {used} of {hard} {resource}.")
         }
+        GuardFact::NamespaceRestricted { namespace } => format!("Namespace {namespace} enforces Pod Security “restricted”."),
+        GuardFact::VolumeExpanded { claim, size, template } => {
+            format!("{claim} was expanded to {size}, but a new volume gets only {template}.")
+        }
+        GuardFact::PodsResized { pods } => format!("Resized in place: {}.", list(pods)),
         GuardFact::PodSecurity { level, fields } => {
             format!(
                 "The namespace enforces Pod Security “{level}”, and the pod template violates it in {}.",
@@ -61,6 +66,9 @@ pub fn note(fact: &GuardFact) -> String {
         }
         GuardFact::OtherTemplate { .. } => "What differs is listed below, as far as Menagerie can read it.".into(),
         GuardFact::QuotaExceeded { .. } => "Kubernetes would refuse a new pod. Raise the quota, or free resources in the namespace.".into(),
+        GuardFact::NamespaceRestricted { .. } => "The pods of pravega's operator can't meet it, so Kubernetes would refuse them. Choose another namespace, or let Menagerie run the ensemble.".into(),
+        GuardFact::VolumeExpanded { .. } => "The StatefulSet's claim template still has the old size. Check that the data fits, and expand the new claim once it exists.".into(),
+        GuardFact::PodsResized { .. } => "New pods get the CPU and memory of the pod template. To keep the current values, set them there.".into(),
         GuardFact::PodSecurity { fields, .. } => {
             format!("Kubernetes would refuse a new pod. Fix the template, or the namespace's label: {}.", fields.join(", "))
         }

@@ -18,6 +18,9 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::QuotaExceeded { quota, resource, used, hard } => {
             format!("ResourceQuota {quota} 已超额：{resource} 已用 {used}，上限 {hard}。")
         }
+        GuardFact::NamespaceRestricted { namespace } => format!("命名空间 {namespace} 强制执行 Pod 安全级别“restricted”。"),
+        GuardFact::VolumeExpanded { claim, size, template } => format!("{claim} 已扩容到 {size}，但新卷只有 {template}。"),
+        GuardFact::PodsResized { pods } => format!("已原地调整资源：{}。", list(pods)),
         GuardFact::PodSecurity { level, fields } => {
             format!("命名空间强制执行 Pod 安全级别“{level}”，Pod 模板有 {} 个字段不符合。", fields.len())
         }
@@ -45,6 +48,9 @@ pub fn note(fact: &GuardFact) -> String {
         GuardFact::OtherTemplate { volumes: true, .. } => "成员若在别处找数据，就会以空数据启动。请先检查 StatefulSet 模板中的卷。".into(),
         GuardFact::OtherTemplate { .. } => "不同之处列在下方（以 Menagerie 能读取的为限）。".into(),
         GuardFact::QuotaExceeded { .. } => "Kubernetes 会拒绝新的 Pod。请提高配额，或释放命名空间中的资源。".into(),
+        GuardFact::NamespaceRestricted { .. } => "pravega Operator 的 Pod 无法满足该级别，Kubernetes 会拒绝它们。请选择其他命名空间，或由 Menagerie 运行该集群。".into(),
+        GuardFact::VolumeExpanded { .. } => "StatefulSet 的卷模板仍是原来的大小。请确认数据放得下，并在新卷创建后为其扩容。".into(),
+        GuardFact::PodsResized { .. } => "新的 Pod 使用 Pod 模板中的 CPU 和内存。若要保留当前的值，请把它们写入模板。".into(),
         GuardFact::PodSecurity { fields, .. } => {
             format!("Kubernetes 会拒绝新的 Pod。请修正模板，或修改命名空间的标签：{}。", fields.join("、"))
         }

@@ -107,6 +107,9 @@ fn fact(fact: &GuardFact) -> String {
         | GuardFact::ImageNotThere { .. }
         | GuardFact::OtherTemplate { .. }
         | GuardFact::QuotaExceeded { .. }
+        | GuardFact::NamespaceRestricted { .. }
+        | GuardFact::VolumeExpanded { .. }
+        | GuardFact::PodsResized { .. }
         | GuardFact::PodSecurity { .. } => before::guard(fact),
         GuardFact::ReleaseFlawed { version } => release::flaw(version),
         GuardFact::IsStopped { .. }
@@ -247,6 +250,9 @@ fn note(fact: &GuardFact) -> String {
         | GuardFact::ImageNotThere { .. }
         | GuardFact::OtherTemplate { .. }
         | GuardFact::QuotaExceeded { .. }
+        | GuardFact::NamespaceRestricted { .. }
+        | GuardFact::VolumeExpanded { .. }
+        | GuardFact::PodsResized { .. }
         | GuardFact::PodSecurity { .. } => before::note(fact),
         GuardFact::ReleaseFlawed { .. } => String::new(),
         fact => stop::note(fact),

@@ -42,6 +42,10 @@ pub(super) fn against(labels: &BTreeMap<String, String>, pod: &PodSpec) -> Optio
     Some((level.clone(), fields))
 }
 
+pub(super) fn is_restricted(labels: &BTreeMap<String, String>) -> bool {
+    labels.get(LEVEL).is_some_and(|level| level == "restricted")
+}
+
 fn containers(pod: &PodSpec) -> impl Iterator<Item = (&Container, SecurityContext)> {
     let all = pod.init_containers.iter().flatten().chain(&pod.containers);
     all.map(|container| (container, container.security_context.clone().unwrap_or_default()))

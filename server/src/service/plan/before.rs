@@ -4,6 +4,7 @@ use app::model::{
     EnsembleName, EnsembleStatus, Member,
     driver::DriverKind,
     plan::{self, DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, before::Before},
+    pod_template::PodKey,
 };
 
 use crate::{
@@ -23,6 +24,7 @@ impl Services {
             plan.guard(held);
         }
         let pods = leaving(plan, &status);
+        self.warn_of_lost_sizes(plan, &observed, &pods).await;
         let Some(before) = self.before(&observed, &plan.intent, &pods).await else { return };
         for guard in plan::before::guards(&before) {
             plan.guard(guard);
@@ -30,6 +32,30 @@ impl Services {
         for pod in before.pods {
             let lines = pod.change.map(|change| change.lines).unwrap_or_default();
             tell(plan, &pod.pod, lines);
+        }
+    }
+
+    /// Warns where new claims or pods fall back to the sizes in the StatefulSet's templates.
+    async fn warn_of_lost_sizes(&self, plan: &mut Plan, observed: &ObservedEnsemble, restarted: &[String]) {
+        let Some(cluster) = self.clusters.find(&observed.name.cluster) else { return };
+        let set_with_new_claims = plan.steps.iter().find_map(|planned| match &planned.step {
+            Step::ReplaceMember { lost } => lost.pod.rsplit_once('-').map(|(set, _)| set.to_owned()),
+            Step::StartMember { .. } | Step::GrowByOwner { .. } => Some(self.stateful_set(&observed.name)),
+            _ => None,
+        });
+        if let Some(set) = set_with_new_claims {
+            for fact in cluster.expanded_volumes(observed, &set).await {
+                plan.guard(Guard::warns(fact));
+            }
+        }
+        let sets_resources = matches!(&plan.intent, Intent::PodTemplate { changes }
+            if changes.iter().any(|change| matches!(change.key, PodKey::Cpu | PodKey::Memory)));
+        if sets_resources {
+            return;
+        }
+        let pods = cluster.resized_pods(&observed.name.namespace, restarted).await;
+        if !pods.is_empty() {
+            plan.guard(Guard::warns(GuardFact::PodsResized { pods }));
         }
     }
 

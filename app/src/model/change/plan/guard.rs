@@ -171,6 +171,12 @@ pub enum GuardFact {
     QuotaExceeded { quota: String, resource: String, used: String, hard: String },
     /// The namespace enforces a level of Pod Security that the template is against in these fields: a new pod is refused.
     PodSecurity { level: String, fields: Vec<String> },
+    /// The namespace enforces Pod Security `restricted`, which the pods of pravega's operator can't meet.
+    NamespaceRestricted { namespace: String },
+    /// This claim was expanded, but new claims get the smaller size of the StatefulSet's template.
+    VolumeExpanded { claim: String, size: String, template: String },
+    /// These pods were resized in place, and come back with the template's resources.
+    PodsResized { pods: Vec<String> },
     /// Members must be apart from each other; so many nodes are known by the members that run there.
     MembersApart { members: u16, nodes: u16, zones: bool },
     /// Members go on with the old values until they restart.
