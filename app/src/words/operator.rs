@@ -40,7 +40,9 @@ pub struct OperatorWords {
     pub obstacle: fn(&OperatorObstacle) -> String,
     /// Another one that acts where a new one would.
     pub beside: fn(&ActsToo) -> String,
-    pub beside_so: &'static str,
+    pub beside_so: fn(&ActsToo) -> &'static str,
+    /// The state of an operator whose lock is held by the named one.
+    pub waits_for: fn(&str) -> String,
     pub typed: fn(&str) -> String,
     pub typed_hint: &'static str,
     pub watches: &'static str,

@@ -3,6 +3,7 @@
 //! never what is in it.
 
 mod facts;
+mod lock;
 mod rows;
 mod runs;
 mod update;

@@ -68,6 +68,17 @@ impl Services {
         PackagesPage { clusters }
     }
 
+    /// Lists the same, and reads from Kubernetes which operators only wait for a lock.
+    pub async fn list_packages_with_locks(&self, cx: &OpContext) -> PackagesPage {
+        let mut page = self.list_packages(cx);
+        for listed in &mut page.clusters {
+            if let Some(cluster) = self.clusters.find(&listed.cluster) {
+                cluster.read_locks(&mut listed.operators).await;
+            }
+        }
+        page
+    }
+
     /// A cluster's packages, with the actions on what may be seen.
     fn with_actions(&self, cluster: &Cluster, scopes: &[Scope]) -> ClusterPackages {
         let actions = self.actions(cluster, |action| scopes.iter().any(|scope| scope.covers(&action.ensemble)));

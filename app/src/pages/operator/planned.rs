@@ -21,7 +21,8 @@ pub fn Planned(plan: OperatorPlan, children: Children) -> impl IntoView {
     });
     let beside = plan.beside.iter().map(|other| {
         let what = (w.operator.beside)(other);
-        view! { <div class="body"><Note shape=Shape::Warn what so=w.operator.beside_so/></div> }
+        let so = (w.operator.beside_so)(other);
+        view! { <div class="body"><Note shape=Shape::Warn what so/></div> }
     });
     let beside = beside.collect_view();
     view! {

@@ -43,7 +43,8 @@ pub fn Operators(cluster: String, operators: Vec<OperatorRow>, can_manage: bool)
 #[component]
 fn Row(cluster: String, operator: OperatorRow, can_manage: bool) -> impl IntoView {
     let w = words();
-    let shape = if operator.is_ready { Shape::Ok } else { Shape::Warn };
+    let shape = if operator.is_ready && operator.waits_for.is_none() { Shape::Ok } else { Shape::Warn };
+    let acts_in = operator.waits_for.as_deref().map_or_else(|| (w.operator.watched)(&operator.watches), w.operator.waits_for);
     let asked = operator.asked.as_ref().map(|version| (w.operator.asked)(version));
     let unfinished = operator.is_unfinished.then(|| w.operator.unfinished.to_owned());
     let said = [asked, unfinished, Some(operator.trouble.clone()).filter(|said| !said.is_empty())];
@@ -62,7 +63,7 @@ fn Row(cluster: String, operator: OperatorRow, can_manage: bool) -> impl IntoVie
             <th scope="row" class="mono">{operator.full()}</th>
             <td class="mono" data-label=w.package.package>{operator.package}</td>
             <td class="mono" data-label=w.package.baseline>{operator.baseline}</td>
-            <td data-label=w.operator.watches>{(w.operator.watched)(&operator.watches)}</td>
+            <td data-label=w.operator.watches>{acts_in}</td>
             <td data-label=w.package.state><Badge shape word=(w.package.ready)(operator.is_ready)/>{said}</td>
             <td class="num" data-label=w.package.available>{operator.available}</td>
             <td class="dim small" data-label=w.package.runtime>{operator.runtime}</td>

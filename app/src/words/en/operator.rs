@@ -1,5 +1,5 @@
 use super::super::operator::OperatorWords;
-use crate::model::package::operator::{ActsToo, OperatorDeed, OperatorObstacle, OperatorWrite, Topology};
+use crate::model::package::operator::{OperatorDeed, OperatorObstacle, OperatorWrite, Topology};
 
 pub const OPERATOR: OperatorWords = OperatorWords {
     link: "Create an operator",
@@ -57,15 +57,15 @@ pub const OPERATOR: OperatorWords = OperatorWords {
     field: "Field",
     value: "Value",
     obstacle,
-    beside: |ActsToo { operator, namespaces, shares_lock }| {
-        let lock = if *shares_lock {
-            " Operators in one namespace share a lock, so the new one would only wait. Choose another namespace."
+    beside: |other| format!("{} already watches {}.", other.operator, watched(&other.namespaces)),
+    beside_so: |other| {
+        if other.shares_lock {
+            "Operators in one namespace share a lock, so the new one would only wait. Choose another namespace, or remove the old operator afterwards."
         } else {
-            ""
-        };
-        format!("{operator} already watches {}.{lock}", watched(namespaces))
+            "Both would run the same ensembles and undo each other's changes. Remove the old operator once this one is ready, or watch other namespaces."
+        }
     },
-    beside_so: "Both would run the same ensembles and undo each other's changes. Remove the old operator once this one is ready, or watch other namespaces.",
+    waits_for: |holder| format!("Inactive: {holder} holds the lock of this namespace."),
     typed: |name| format!("Type “{name}” to confirm"),
     typed_hint: "The operator's name, without its namespace.",
     watches: "Watches",

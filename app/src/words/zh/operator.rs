@@ -1,5 +1,5 @@
 use super::super::operator::OperatorWords;
-use crate::model::package::operator::{ActsToo, OperatorDeed, OperatorObstacle, OperatorWrite, Topology};
+use crate::model::package::operator::{OperatorDeed, OperatorObstacle, OperatorWrite, Topology};
 
 pub const OPERATOR: OperatorWords = OperatorWords {
     link: "创建 Operator",
@@ -55,15 +55,15 @@ pub const OPERATOR: OperatorWords = OperatorWords {
     field: "字段",
     value: "值",
     obstacle,
-    beside: |ActsToo { operator, namespaces, shares_lock }| {
-        let lock = if *shares_lock {
-            "同一命名空间中的 Operator 共用一把锁，新的 Operator 只会等待。请选择其他命名空间。"
+    beside: |other| format!("{} 已在 {} 中生效。", other.operator, watched(&other.namespaces)),
+    beside_so: |other| {
+        if other.shares_lock {
+            "同一命名空间中的 Operator 共用一把锁，新的 Operator 只会等待。请选择其他命名空间，或随后移除旧的 Operator。"
         } else {
-            ""
-        };
-        format!("{operator} 已在 {} 中生效。{lock}", watched(namespaces))
+            "两者会同时管理相同的集群，互相撤销对方的更改。请在新的就绪后移除旧的，或让它们管理不同的命名空间。"
+        }
     },
-    beside_so: "两者会同时管理相同的集群，互相撤销对方的更改。请在新的就绪后移除旧的，或让它们管理不同的命名空间。",
+    waits_for: |holder| format!("未生效：此命名空间的锁由 {holder} 持有。"),
     typed: |name| format!("输入“{name}”以确认"),
     typed_hint: "Operator 的名称，不含命名空间。",
     watches: "作用范围",

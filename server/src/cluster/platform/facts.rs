@@ -24,10 +24,12 @@ impl Cluster {
             Some(enabled) => self.package_of_baseline(baseline).await?.as_ref() == Some(&enabled.name),
             None => false,
         };
+        let mut operators = self.operators();
+        self.read_locks(&mut operators).await;
         Ok(OperatorFacts {
             cluster: self.name().to_owned(),
             has_baseline,
-            operators: self.operators(),
+            operators,
             definition: self.served_definition().await?,
             strangers: owners.pravega.all().iter().filter(is_a_strangers).map(|cluster| place(&cluster.metadata)).collect(),
             middlewares: owners.middlewares.all().iter().map(|middleware| place(&middleware.metadata)).collect(),

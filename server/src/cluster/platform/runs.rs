@@ -50,6 +50,7 @@ fn operator_row(operator: &Custom<MiddlewareOperator>) -> OperatorRow {
         is_ready: status["ready"] == true && !is_leaving,
         is_current: observed.is_none_or(|observed| Some(observed) >= operator.metadata.generation),
         is_leaving,
+        waits_for: None,
         is_unfinished: annotation(&operator.metadata, KEPT_FIELDS).is_some(),
         available: text(status, "operatorAvailable"),
         runtime: text(status, "runtime"),

@@ -49,6 +49,7 @@ pub fn operators(items: &Value) -> String {
     for item in rows(items) {
         let name = ["cluster", "namespace", "name"].map(|key| field(item, key)).join("/");
         let acts_in = match words(&item["watches"]) {
+            _ if item["waitsFor"].is_string() => format!("- (waits for {})", field(item, "waitsFor")),
             none if none == "-" => "*".into(),
             named => named,
         };

@@ -29,7 +29,7 @@ pub(super) async fn packages(State(services): State<Arc<Services>>, Extension(cx
 /// Operators of ZooKeeper that OpenSaola runs in those clusters.
 #[utoipa::path(get, path = "/platform/operators", tag = "clusters", operation_id = "listPlatformOperators", responses((status = 200, body = Page<PlatformOperator>)))]
 pub(super) async fn operators(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<PlatformOperator>> {
-    let clusters = services.list_packages(&cx).clusters.into_iter();
+    let clusters = services.list_packages_with_locks(&cx).await.clusters.into_iter();
     whole(clusters.flat_map(|cluster| cluster.operators.into_iter().map(move |row| PlatformOperator::of(&cluster.cluster, row))).collect())
 }
 

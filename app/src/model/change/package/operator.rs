@@ -30,6 +30,9 @@ pub struct OperatorRow {
     pub watches: Vec<String>,
     /// Whether its pods are ready: its own state says so before any of them is there.
     pub is_ready: bool,
+    /// The operator in its namespace that holds their shared lock, if the lock was read. This one does nothing meanwhile.
+    #[serde(default)]
+    pub waits_for: Option<String>,
     /// Whether the platform has taken in what is declared now. Until then its pods may be those of before.
     pub is_current: bool,
     /// Whether it is being deleted.

@@ -118,7 +118,8 @@ impl OperatorFacts {
     /// Those that it runs and no other operator would.
     fn in_use(&self, row: &OperatorRow) -> Option<OperatorObstacle> {
         let others = self.operators.iter().filter(|other| other.full() != row.full() && other.is_ready && !other.is_leaving);
-        let others: Vec<_> = others.collect();
+        // One that waits for this operator's lock takes over after the removal.
+        let others: Vec<_> = others.filter(|other| other.waits_for.as_ref().is_none_or(|holder| *holder == row.full())).collect();
         let all = self.middlewares.iter().chain(&self.strangers);
         let lives = all.filter(|(namespace, _)| row.acts_in(namespace) && !others.iter().any(|other| other.acts_in(namespace)));
         let by = full(&lives.cloned().collect::<Vec<_>>());

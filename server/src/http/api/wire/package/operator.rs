@@ -132,7 +132,7 @@ impl From<operator::OperatorPlan> for OperatorChange {
             warnings: plan
                 .beside
                 .iter()
-                .map(|other| format!("{} {}", (ENGLISH.operator.beside)(other), ENGLISH.operator.beside_so))
+                .map(|other| format!("{} {}", (ENGLISH.operator.beside)(other), (ENGLISH.operator.beside_so)(other)))
                 .collect(),
             blocked_by: plan.obstacle.map(|obstacle| Problem::of(&AppError::OperatorBlocked { obstacle }).detail),
             plan: Some(plan.seen),

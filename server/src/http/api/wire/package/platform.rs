@@ -19,6 +19,9 @@ pub struct PlatformOperator {
     pub watches: Vec<String>,
     /// Whether its pods are ready.
     pub ready: bool,
+    /// The operator that holds the lock of its namespace, if that is another one. This one then acts nowhere.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waits_for: Option<String>,
     /// Pods that are available, of those that it has.
     #[schema(example = "1/1")]
     pub available: String,
@@ -61,6 +64,7 @@ impl PlatformOperator {
             baseline: row.baseline,
             watches: row.watches,
             ready: row.is_ready,
+            waits_for: row.waits_for,
             available: row.available,
             runtime: row.runtime,
             trouble: Some(row.trouble).filter(|trouble| !trouble.is_empty()),

@@ -194,4 +194,6 @@ fn operator_in_the_same_namespace_is_named_whatever_it_watches() {
     let spec = OperatorSpec { namespace: "middleware-operator".into(), watch: Some("lab".into()), ..spec() };
     let plan = OperatorPlan::create(&OperatorFacts { operators: vec![row("a", &["shop"])], ..facts() }, &spec);
     assert!(matches!(plan.beside[..], [ActsToo { shares_lock: true, .. }]), "{:?}", plan.beside);
+    let consequence = (crate::words::ENGLISH.operator.beside_so)(&plan.beside[0]);
+    assert!(consequence.contains("only wait") && !consequence.contains("same ensembles"), "{consequence}");
 }
