@@ -59,7 +59,7 @@ fn kept(row: KeptRow, now: Timestamp) -> impl IntoView {
         cluster: kept.ensemble.cluster.clone(),
         namespace: kept.ensemble.namespace.clone(),
         name: kept.ensemble.name.clone(),
-        members: kept.volumes.len().to_string(),
+        members: kept.members().map(|members| members.to_string()).unwrap_or_default(),
         storage: kept.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
         kept: "yes".into(),
         ..CreateForm::default()

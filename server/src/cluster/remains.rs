@@ -72,7 +72,7 @@ fn kept(ensemble: EnsembleName, by_operator: bool, mut claims: Claims) -> KeptVo
     claims.sort_by_key(|(ordinal, _)| *ordinal);
     let made = claims.iter().filter_map(|(_, claim)| claim.metadata.creation_timestamp.as_ref()).map(|at| at.0.as_millisecond()).min();
     let volumes = claims.iter().filter_map(|(_, claim)| driver::volume_of(claim)).collect();
-    KeptVolumes { ensemble, volumes, made: made.map(Timestamp::from_ms), by_operator }
+    KeptVolumes { ensemble, volumes, made: made.map(Timestamp::from_ms), by_operator, last_size: None }
 }
 
 /// Namespace and name of the ensemble that a claim was made for, whether an operator made it, and the member's place. Labels tell it: Kubernetes gives claims

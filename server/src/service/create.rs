@@ -34,7 +34,7 @@ impl Services {
         if form.review != "yes" {
             return Ok(CreatePage { offer, form, faults: Vec::new(), plan: None });
         }
-        let (faults, plan) = match self.check_within(&form, &offer, &scopes) {
+        let (faults, plan) = match self.check_within(&form, &offer, &scopes).await {
             Ok((name, spec)) => (Vec::new(), Some(self.plan_create(name, spec).await?)),
             Err(faults) => (faults, None),
         };
@@ -59,7 +59,7 @@ impl Services {
 
     /// The plan of a form that has no faults.
     async fn review(&self, form: &CreateForm) -> Result<Plan> {
-        match self.check(form, &self.offer()) {
+        match self.check(form, &self.offer()).await {
             Ok((name, spec)) => self.plan_create(name, spec).await,
             Err(faults) => {
                 let first = faults.into_iter().next().map(|CreateFault { field, fault }| AppError::Invalid { field, fault });
@@ -88,7 +88,7 @@ impl Services {
     }
 
     /// The check of a form that somebody typed: where they may not create, nothing is said of what is there.
-    fn check_within(
+    async fn check_within(
         &self,
         form: &CreateForm,
         offer: &CreateOffer,
@@ -99,27 +99,28 @@ impl Services {
         if is_typed && !scopes.iter().any(|scope| scope.covers(&name)) {
             return Err(vec![CreateFault { field: Field::Namespace, fault: FieldFault::NotGranted }]);
         }
-        self.check(form, offer)
+        self.check(form, offer).await
     }
 
-    fn check(&self, form: &CreateForm, offer: &CreateOffer) -> Result<(EnsembleName, CreateSpec), Vec<CreateFault>> {
+    async fn check(&self, form: &CreateForm, offer: &CreateOffer) -> Result<(EnsembleName, CreateSpec), Vec<CreateFault>> {
         let taken = |name: &EnsembleName| {
             let cluster = self.clusters.find(&name.cluster)?;
             if form.takes_over() { cluster.taken_but_for_volumes(name) } else { cluster.taken(name) }
         };
         let checked = create::check(form, offer, taken, |cluster| self.nodes(cluster));
         let (name, spec) = checked.map_err(|faults| self.with_what_is_left(&named(form), faults))?;
-        self.fits_kept(&name, &spec).map_or(Ok((name, spec)), |fault| Err(vec![fault]))
+        self.fits_kept(&name, &spec).await.map_or(Ok((name, spec)), |fault| Err(vec![fault]))
     }
 
     /// Why the volumes that shall be taken over cannot be.
-    fn fits_kept(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<CreateFault> {
-        let kept = self.clusters.find(&name.cluster).filter(|_| spec.takes_over)?.kept_of(name)?;
+    async fn fits_kept(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<CreateFault> {
+        let mut kept = self.clusters.find(&name.cluster).filter(|_| spec.takes_over)?.kept_of(name)?;
+        kept.last_size = self.last_size(&kept).await;
         let members = kept.members();
         if !kept.suits(spec.driver) {
             return Some(CreateFault { field: Field::Driver, fault: FieldFault::KeptByOthers });
         }
-        (members != Some(spec.members)).then_some(CreateFault { field: Field::Members, fault: FieldFault::KeptMembers { members } })
+        (!kept.fits(spec.members)).then_some(CreateFault { field: Field::Members, fault: FieldFault::KeptMembers { members } })
     }
 
     /// A name that only the remains of an earlier ensemble take is told with all of them, and how they go.
@@ -143,19 +144,23 @@ impl Services {
 
     async fn plan_create(&self, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
         let cluster = self.cluster(&name.cluster)?;
-        let offer = cluster.offer();
+        let mut offer = cluster.offer();
+        if spec.package.is_some() {
+            offer.operators = cluster.acting_operators().await;
+        }
         let kept = cluster.kept_of(&name).filter(|_| spec.takes_over);
         // Where that cannot be asked the volumes are somebody's, for all that is known.
         let is_known = match spec.driver {
             DriverKind::StatefulSet if kept.is_some() => cluster.knows_volumes(&name).await.unwrap_or(false),
             _ => true,
         };
-        let kept = kept.map(|kept| (kept.volumes.into_iter().map(|volume| volume.claim).collect(), is_known));
+        let kept = kept.map(|kept| (kept.volumes.into_iter().take(spec.members.into()).map(|volume| volume.claim).collect(), is_known));
         let site = Site {
             taken_by: if spec.takes_over { cluster.taken_but_for_volumes(&name) } else { cluster.taken(&name) },
             kept,
             namespace_exists: offer.namespaces.contains(&name.namespace),
             watched_elsewhere: spec.package.as_ref().and_then(|_| offer.watched_elsewhere(&name.namespace)),
+            is_restricted: cluster.is_restricted(&name.namespace),
             image_seen: self.image_seen(&name.cluster, &spec.image),
             nodes: self.nodes(&name.cluster),
             running: self.running_on(&name),

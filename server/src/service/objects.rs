@@ -6,8 +6,9 @@ use app::{
     error::AppError,
     model::{
         EnsembleName, EnsembleStatus, Permission, Verb,
+        action::ActionKind,
         audit::AuditAction,
-        create::{Field, FieldFault},
+        create::{Field, FieldFault, KeptVolumes},
         driver::Layout,
         object_deed::ObjectDeed,
         objects::{HiddenRow, KeptRow, ObjectPlan, ObjectsPage},
@@ -26,10 +27,14 @@ const DELETE_SECRET: Permission = Permission::of("delete", "", "secrets");
 
 impl Services {
     /// Volumes that ensembles left and StatefulSets that are not shown, where anything may be seen.
-    pub fn list_objects(&self, cx: &OpContext) -> ObjectsPage {
+    pub async fn list_objects(&self, cx: &OpContext) -> ObjectsPage {
         let rights = cx.rights();
         let kept = self.clusters.iter().flat_map(|cluster| cluster.kept_volumes()).filter(|kept| rights.may(Verb::View, &kept.ensemble));
-        let kept = kept.map(|kept| KeptRow {
+        let mut kept: Vec<KeptVolumes> = kept.collect();
+        for kept in &mut kept {
+            kept.last_size = self.last_size(kept).await;
+        }
+        let kept = kept.into_iter().map(|kept| KeptRow {
             can_reuse: kept.members().is_some() && rights.may(Verb::Create, &kept.ensemble),
             can_remove: rights.may(verb(ObjectDeed::Remove), &kept.ensemble),
             kept,
@@ -42,6 +47,16 @@ impl Services {
             is_labelled: set.is_labelled,
         });
         ObjectsPage { kept: kept.collect(), hidden: hidden.collect(), now: self.clock.now() }
+    }
+
+    /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation, or can't be read.
+    pub(super) async fn last_size(&self, kept: &KeptVolumes) -> Option<u16> {
+        let last = self.store.operations_of(&kept.ensemble, 1).await.ok()?.pop()?;
+        if last.action != ActionKind::Delete || kept.made.is_some_and(|made| made > last.asked_at) {
+            return None;
+        }
+        let deletion = self.store.find_operation(&last.id).await.ok()??;
+        u16::try_from(deletion.plan.now.voters.len()).ok()
     }
 
     /// What a deed would change.

@@ -7,7 +7,7 @@ use std::{net::SocketAddr, time::Duration};
 use app::model::MyId;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::timeout;
-use zookeeper_client::{Client, EnsembleUpdate, Error};
+use zookeeper_client::{Acls, Client, CreateMode, EnsembleUpdate, Error};
 
 use super::config::{self, ConfigVersion, EnsembleConfig};
 
@@ -17,6 +17,9 @@ const LIMIT: Duration = Duration::from_secs(8);
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 /// What `zookeeper-client` says for `BadArguments` of `KeeperException.Code`; its own complaints have other words.
 const BY_THE_SERVER: &str = "server error";
+
+/// The parent of the records of pravega's operator.
+const OPERATOR_ROOT: &str = "/zookeeper-operator";
 
 /// `NewConfigNoQuorum` of `KeeperException.Code` (3.5 on).
 const NEW_CONFIG_NO_QUORUM: i32 = -13;
@@ -133,6 +136,25 @@ impl SuperUser {
     /// among them it hands over first, which cuts this session: the answer is lost then.
     pub async fn remove_voters(&self, myids: &[MyId], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
         self.change(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), from).await
+    }
+
+    /// Sets the size that pravega's operator records for a `ZookeeperCluster`, and creates the record if it is missing.
+    ///
+    /// A member whose ID is above this size gives up its vote whenever it stops.
+    pub async fn record_size(&self, cluster: &str, members: u16) -> Result<(), ReconfigError> {
+        let path = format!("{OPERATOR_ROOT}/{cluster}");
+        let record = format!("CLUSTER_SIZE={members}");
+        let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
+        answer(async {
+            match self.client.set_data(&path, record.as_bytes(), None).await {
+                Err(Error::NoNode) => {
+                    self.client.mkdir(OPERATOR_ROOT, &options).await?;
+                    self.client.create(&path, record.as_bytes(), &options).await.map(drop)
+                }
+                written => written.map(drop),
+            }
+        })
+        .await
     }
 
     async fn change(&self, joining: &[String], leaving: &[String], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {

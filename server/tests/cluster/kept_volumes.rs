@@ -15,7 +15,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     made::{form, make},
     members::connector,
-    operations::{admin, ask, ended, serves, succeeded, until},
+    operations::{admin, ask, ended, scaled, serves, succeeded, until},
     panel::{TestPanel, config, test_cluster},
     postgres::TestDatabase,
 };
@@ -78,4 +78,26 @@ async fn so_does_one_that_pravegas_operator_runs() {
     let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;
     let form = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&ensemble.name(), 3) };
     comes_back(form, "ZookeeperCluster", &panel, &ensemble).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn takeover_after_scale_down_uses_last_size_and_corrects_record() {
+    const RECORD: &str = "/zookeeper-operator/zk";
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
+    let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    let form = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&name, 3) };
+    succeeded(&make(services, &form, "ZookeeperCluster").await);
+    serves(services, &name).await;
+    scaled(services, &name, 5).await;
+    scaled(services, &name, 3).await;
+    let connect = async || connector().connect(&ensemble.client_address().await).await.expect("a session");
+    connect().await.set_data(RECORD, b"CLUSTER_SIZE=7", None).await.unwrap();
+    left_by_deletion(services, &ensemble, &form, 5).await;
+
+    let objects = services.list_objects(&admin()).await;
+    assert_eq!(objects.kept.iter().find(|row| row.kept.ensemble == name).unwrap().kept.members(), Some(3));
+    succeeded(&make(services, &CreateForm { kept: "yes".into(), ..form }, "ZookeeperCluster").await);
+    assert_eq!(connect().await.get_data(RECORD).await.unwrap().0, b"CLUSTER_SIZE=3");
 }

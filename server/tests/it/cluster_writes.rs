@@ -1,5 +1,7 @@
 //! What the API server answers to writes that are late, meant for another object, or not ours to make.
 
+mod sizes;
+
 use app::model::EnsembleName;
 use k8s_openapi::api::core::v1::Namespace;
 use kube::{

@@ -50,7 +50,7 @@ pub struct Because {
 /// Volumes that deleted ensembles left, and StatefulSets that may run ZooKeeper and are not listed.
 #[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
 pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<OtherObject>> {
-    let page = services.list_objects(&cx);
+    let page = services.list_objects(&cx).await;
     whole(page.kept.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
 }
 

@@ -175,7 +175,7 @@ impl Backend for Signed {
     }
 
     async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
-        Ok(self.services.list_objects(&self.cx))
+        Ok(self.services.list_objects(&self.cx).await)
     }
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
         let deed = ObjectDeed::from_key(&query.deed).ok_or(AppError::NoPage)?;
@@ -227,7 +227,7 @@ impl Backend for Signed {
         self.told(self.services.list_sessions(&self.cx).await)
     }
     async fn list_packages(&self) -> Result<PackagesPage, AppError> {
-        Ok(self.services.list_packages(&self.cx))
+        Ok(self.services.list_packages_with_locks(&self.cx).await)
     }
     async fn get_publish(&self, cluster: String) -> Result<PublishPage, AppError> {
         let page = self.told(self.services.get_publish(&self.cx, &cluster))?;

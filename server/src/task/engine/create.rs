@@ -15,6 +15,7 @@ use super::{
     halt::Halt,
     run::Run,
 };
+use crate::zk::reconfig::SuperUser;
 
 /// Between two looks whether the platform has made the object beneath its own.
 const LOOK: Duration = Duration::from_secs(1);
@@ -38,7 +39,7 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
 pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
     let steady_s = run.services.config.operation.steady_s;
     let ours = is_ours(run);
-    note_root(run).await?;
+    adopt_record(run, voters).await?;
     run.until(steady_s, |look| {
         let pods = look.status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
         let mut checks = vec![check(Condition::PodsStarted, pods as u16 >= voters, format!("{pods} of {voters}"), look.at)];
@@ -54,8 +55,8 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
     run.answered(|| cluster.mark_formed(&name, &uid)).await
 }
 
-/// Tells pravega's operator, which others have beneath them, that the ensemble whose data is taken over has its znode already.
-async fn note_root(run: &mut Run<'_>) -> Result<(), Halt> {
+/// Tells pravega's operator that its record exists in the data that is taken over, and sets that record to the new size.
+async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
     let Intent::Create(spec) = &run.plan.intent else { return Ok(()) };
     if !spec.takes_over || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
         return Ok(());
@@ -64,7 +65,18 @@ async fn note_root(run: &mut Run<'_>) -> Result<(), Halt> {
     while !run.answered(|| cluster.note_root(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
         sleep(LOOK).await;
     }
-    Ok(())
+    // The operator writes the record only when the size changes. It is set as soon as a quorum serves, before any member may stop.
+    run.until(0, |look| vec![check(Condition::OneLeader, look.leader().is_some(), "", look.at)]).await?;
+    loop {
+        let through = run.services.hosts_of(&name).await;
+        let addresses: Vec<_> = through.hosts.iter().map(|host| host.address).collect();
+        let written = async { SuperUser::anybody(&addresses).await?.record_size(&name.name, voters).await }.await;
+        let Err(error) = written else { return Ok(()) };
+        let evidence = format!("CLUSTER_SIZE: {}", error.word());
+        run.keep(vec![check(Condition::OwnerCaughtUp, false, evidence, run.services.clock.now())]).await?;
+        run.in_time(Condition::OwnerCaughtUp)?;
+        run.pause().await?;
+    }
 }
 
 /// Members of our own bundle read that note; an operator's members have their own ways.

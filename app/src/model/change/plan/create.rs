@@ -1,6 +1,8 @@
 //! The plan of a new ensemble: its objects are written, then its voters are waited for. It writes nothing and invents no object.
 
-use super::{Guard, GuardFact, Intent, Pace, Plan, PlannedStep, Step, Write, guards::panel_may_not, placing, verdict};
+use super::{
+    Guard, GuardFact, Intent, Pace, Plan, PlannedStep, Step, Write, guards::panel_may_not, placing, restart::PRAVEGA_START_S, verdict,
+};
 use crate::model::{
     Cell, EnsembleName, OperationId, Permission, Strip, Timestamp,
     create::{CreateSpec, Volumes},
@@ -22,6 +24,8 @@ pub struct Site {
     pub namespace_exists: bool,
     /// The namespaces in which the platform's operators act, where it is the platform that makes it and none acts in this one.
     pub watched_elsewhere: Option<Vec<String>>,
+    /// Whether the namespace enforces Pod Security `restricted`.
+    pub is_restricted: bool,
     /// Whether a pod of the cluster runs the image, so that some node has it.
     pub image_seen: bool,
     /// The nodes of the cluster, where they are seen.
@@ -56,7 +60,7 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, site: Site) -> Plan {
         guards,
         now: Strip::new(Vec::new(), Vec::new()),
         after: serving(voters),
-        steps: steps(voters, site.objects.len() as u16, site.pace),
+        steps: steps(spec.driver, voters, site.objects.len() as u16, site.pace),
         writes: site.objects,
         intent: Intent::Create(Box::new(spec)),
         uid: String::new(),
@@ -82,6 +86,15 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Guard> {
         if known { Guard::warns(fact) } else { Guard::blocks(fact) }
     }));
     guards.extend(placed(spec, site.nodes.as_deref()));
+    if site.is_restricted {
+        // pravega's object has no field for a container's security context. The fork in OpenSaola's package may set one.
+        let fact = GuardFact::NamespaceRestricted { namespace: name.namespace.clone() };
+        match spec.driver {
+            DriverKind::Pravega => guards.push(Guard::blocks(fact)),
+            DriverKind::OpenSaola => guards.push(Guard::warns(fact)),
+            DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign => {}
+        }
+    }
     if spec.members == 1 {
         guards.push(Guard::warns(GuardFact::SingleMemberAway));
     }
@@ -117,11 +130,14 @@ fn placed(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
     }
 }
 
-fn steps(voters: u16, objects: u16, pace: Pace) -> Vec<PlannedStep> {
+fn steps(driver: DriverKind, voters: u16, objects: u16, pace: Pace) -> Vec<PlannedStep> {
+    // pravega's operator starts one member after the other.
+    let serve_s =
+        if matches!(driver, DriverKind::Pravega | DriverKind::OpenSaola) { voters.saturating_mul(PRAVEGA_START_S) } else { SERVE_S };
     let coming = Strip::new(vec![Cell::Planned; usize::from(voters)], Vec::new());
     vec![
         PlannedStep { step: Step::WriteObjects { count: objects }, during: coming.clone(), about_s: WRITE_S },
-        PlannedStep { step: Step::AwaitServing { voters }, during: coming, about_s: SERVE_S },
+        PlannedStep { step: Step::AwaitServing { voters }, during: coming, about_s: serve_s },
         PlannedStep { step: Step::Watch { seconds: pace.watch_s }, during: serving(voters), about_s: pace.watch_s },
     ]
 }
@@ -142,6 +158,7 @@ mod tests {
             kept: None,
             namespace_exists: true,
             watched_elsewhere: None,
+            is_restricted: false,
             image_seen: true,
             nodes: None,
             running: None,
@@ -227,6 +244,17 @@ mod tests {
         assert_eq!(warned(CreateSpec { network_policy: false, ..spec(3) }, true), [GuardFact::PortsOpen { refused: false }]);
         let old = CreateSpec { version: "3.8.4".into(), ..spec(3) };
         assert_eq!(warned(old, false), [GuardFact::ReleaseFlawed { version: "3.8.4".into() }]);
+    }
+
+    #[test]
+    fn restricted_namespace_blocks_only_pravega() {
+        let verdict = |driver| {
+            plan(EnsembleName::new("alpha", "prod", "orders"), CreateSpec { driver, ..spec(3) }, Site { is_restricted: true, ..site() })
+                .verdict
+        };
+        assert_eq!(verdict(DriverKind::Pravega), PlanVerdict::Blocked);
+        assert_eq!(verdict(DriverKind::OpenSaola), PlanVerdict::Warned);
+        assert_eq!(verdict(DriverKind::StatefulSet), PlanVerdict::Allowed);
     }
 
     #[test]
