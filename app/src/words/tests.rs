@@ -106,3 +106,9 @@ fn every_state_of_a_package_says_what_it_means_for_those_who_name_it() {
     let disabled = (Language::English.words().package.means)(PackageState::Disabled);
     assert!(disabled.contains("those that use it can still be changed"), "{disabled}");
 }
+
+#[test]
+fn refused_sign_in_names_fips_mode() {
+    let refused = crate::error::AppError::EnsembleRefuses { name: crate::model::EnsembleName::new("alpha", "prod", "zk") };
+    assert!((words().problem.of)(&refused).so.contains("fips-mode=false"));
+}
