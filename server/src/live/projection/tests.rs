@@ -293,7 +293,7 @@ fn a_pod_beyond_the_wanted_that_still_votes_counts() {
 #[test]
 fn before_anyone_answers_the_images_tag_is_the_version() {
     let status = three().unreachable(1).unreachable(2).unreachable(3).status();
-    assert_eq!(status.version.as_deref(), Some("3.9.7"));
+    assert_eq!(status.version.as_deref(), Some("3.9.4"));
 }
 
 #[test]
