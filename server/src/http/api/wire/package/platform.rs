@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "package": "zookeeper-1.3.1-1.0.0",
     "baseline": "zookeeper-operator-standard", "watches": ["orders"], "ready": true, "available": "1/1", "runtime": "Ready", "trouble": null,
-    "deeds": ["remove"]}))]
+    "waitsFor": null, "deeds": ["remove"]}))]
 pub struct PlatformOperator {
     pub cluster: String,
     pub namespace: String,
@@ -20,7 +20,6 @@ pub struct PlatformOperator {
     /// Whether its pods are ready.
     pub ready: bool,
     /// The operator that holds the lock of its namespace, if that is another one. This one then acts nowhere.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub waits_for: Option<String>,
     /// Pods that are available, of those that it has.
     #[schema(example = "1/1")]
