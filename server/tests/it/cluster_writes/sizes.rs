@@ -23,7 +23,7 @@ async fn restart_warns_of_pod_resized_in_place() {
     assert!(!planned(services, &name, &Intent::RESTART).await.guards.contains(&warning));
 
     let resize = json!({"spec": {"containers": [{"name": "zookeeper", "resources": {"requests": {"cpu": "50m"}}}]}});
-    ensemble.pods().patch_subresource("zk-0", "resize", &PatchParams::default(), &Patch::Strategic(resize)).await.unwrap();
+    ensemble.pods().patch_subresource("resize", "zk-0", &PatchParams::default(), &Patch::Strategic(resize)).await.unwrap();
     let guards = planned(services, &name, &Intent::RESTART).await.guards;
     assert!(guards.contains(&warning), "{guards:?}");
 }
