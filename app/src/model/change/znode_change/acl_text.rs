@@ -95,4 +95,10 @@ mod tests {
             assert!(!format!("{fault:?}").contains("hunter2"), "{text}: {fault:?}");
         }
     }
+
+    #[test]
+    fn password_that_ends_like_a_mask_is_refused() {
+        assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeFault::NotADigest));
+        assert!(parse_acl("digest:ann:x:r").unwrap()[0].is_masked());
+    }
 }

@@ -46,7 +46,7 @@ impl Acl {
 
     /// Whether its secret is hidden.
     pub fn is_masked(&self) -> bool {
-        self.scheme == "digest" && self.id.ends_with(MASK)
+        self.scheme == "digest" && self.id.find(':').is_some_and(|colon| &self.id[colon..] == MASK)
     }
 
     /// Whether this digest entry holds something other than a hash, usually a password. No client can ever match it.
