@@ -144,6 +144,8 @@ pub fn visible(text: &str) -> String {
                 let is_between_words = neighbours.iter().all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
                 shown.push(if is_between_words { ' ' } else { '␣' });
             }
+            // A name may spell out a code.
+            '\\' if text[index..].starts_with(r"\u{") => shown.extend(c.escape_unicode()),
             _ if c == '␣' || is_invisible(c) => shown.extend(c.escape_unicode()),
             _ => shown.push(c),
         }
@@ -199,6 +201,12 @@ mod tests {
         for (name, shown) in cases {
             assert_eq!(visible(name), shown);
         }
+    }
+
+    #[test]
+    fn visible_tells_a_character_from_its_spelled_out_code() {
+        assert_eq!(visible(r"a\u{a0}"), r"a\u{5c}u{a0}");
+        assert_eq!(visible(r"DOMAIN\user"), r"DOMAIN\user");
     }
 
     #[test]
