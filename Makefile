@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
 TIERS := end2end/tiers
-.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz check fmt lint lint-scripts image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
+.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts image dist deny sqlx sqlx-check page dev-up dev-down harm harm-down bench bench-down
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -36,6 +36,9 @@ clients: ## generates REST clients in Python and TypeScript, and runs a story of
 
 fuzz: ## schemathesis over the whole REST document of a running demo: 5,000 cases (CASES=n for another number); what it asks for is done
 	@$(LOCAL)/rest.sh fuzz "$(or $(CASES),5000)"
+
+fuzz-parsers: ## cargo-fuzz over our parsers, ten minutes each; TARGETS="acls logs" runs only those, MINUTES=n for another time
+	@end2end/fuzz/fuzz.sh $(TARGETS)
 
 check: ## does it compile
 	cargo check --workspace --exclude frontend --exclude menagerie-bindgen --all-targets && cargo check -p frontend

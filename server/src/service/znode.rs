@@ -18,7 +18,7 @@ mod queue;
 mod restore;
 mod route;
 mod search;
-mod shown;
+pub mod shown;
 mod size;
 mod trouble;
 mod usage;

@@ -1,0 +1,37 @@
+//! ACLs: one entry, and a list as people type it.
+
+#![no_main]
+
+use app::model::{znode::Acl, znode_change::parse_acl};
+
+const PASSWORD: &str = "hunter2!";
+
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    if let Ok(entry) = text.parse() {
+        check_entry(&entry);
+    }
+    if let Ok(entries) = parse_acl(text) {
+        entries.iter().for_each(check_entry);
+        assert!(!entries.iter().any(Acl::has_invalid_digest));
+        let lines: Vec<String> = entries.iter().map(Acl::to_string).collect();
+        assert_eq!(parse_acl(&lines.join("\n")), Ok(entries), "saving the editor unchanged changes the ACL");
+    }
+    check_password(text);
+});
+
+fn check_entry(entry: &Acl) {
+    assert_eq!(entry.to_string().parse().as_ref(), Ok(entry));
+    let masked = entry.clone().masked();
+    match entry.id.split_once(':').filter(|_| entry.scheme == "digest") {
+        Some((user, _)) => assert!(masked.is_masked() && masked.id == format!("{user}:x")),
+        None => assert_eq!(&masked, entry),
+    }
+}
+
+/// Types a password in place of a digest, followed by anything. It must be neither stored nor quoted.
+fn check_password(rest: &str) {
+    if !rest.contains(PASSWORD) {
+        let result = format!("{:?}", parse_acl(&format!("digest:ann:{PASSWORD}{rest}")));
+        assert!(!result.contains(PASSWORD), "{result}");
+    }
+}

@@ -1,0 +1,55 @@
+//! Answers to `srvr`, `mntr`, `conf`, `cons` and `dump`, and the text of `/zookeeper/config`. Every parser gets every input.
+
+#![no_main]
+
+use server::zk::{clients, conf, config, mntr, srvr};
+
+/// Of a text that isn't ZooKeeper's.
+const MAX_QUOTED_CHARS: usize = 80;
+
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    // A later release may add lines.
+    let extended = format!("{text}\nzk_added_later\t1\n");
+    let check_quote = |quote: &str| assert!(text.starts_with(quote) && quote.chars().count() <= MAX_QUOTED_CHARS);
+
+    match srvr::parse(text) {
+        Ok(reply @ srvr::Reply::Serving(..)) => {
+            // Also fails for NaN.
+            assert_eq!(srvr::parse(&extended), Ok(reply));
+        }
+        Ok(_) => {}
+        Err(error) => check_quote(&error.0),
+    }
+    match mntr::parse(text) {
+        // Before an added line feed, a carriage return would become part of the line's end.
+        Ok(reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&extended), Ok(reply)),
+        Ok(_) => {}
+        Err(error) => check_quote(&error.0),
+    }
+    match conf::parse(text) {
+        Ok(reply @ conf::Reply::Told(_)) if !text.ends_with('\r') => assert_eq!(conf::parse(&extended), Ok(reply)),
+        Ok(_) => {}
+        Err(error) => check_quote(&error.0),
+    }
+
+    let connections = clients::cons(text);
+    assert!(connections.iter().all(|connection| connection.session != 0 && text.contains(&connection.address)));
+    let paths: usize = clients::dump(text).values().map(Vec::len).sum();
+    assert!(paths <= text.matches("\n\t").count());
+
+    if let Some(config) = config::parse(text) {
+        check_quorum(&config);
+    }
+});
+
+/// Checks the rule that ZooKeeper rests on: two sets of servers without a common one never both have a quorum.
+fn check_quorum(config: &config::EnsembleConfig) {
+    let mut ids: Vec<_> = config.servers.iter().map(|server| server.myid).collect();
+    assert!(ids.is_sorted());
+    ids.dedup();
+    for split in 0..=ids.len() {
+        let (some, others) = ids.split_at(split);
+        assert!(!(config.votes.hold(some) && config.votes.hold(others)), "{config:?}");
+        assert_eq!(config.votes.survive(some).is_some(), config.votes.hold(some));
+    }
+}

@@ -1,0 +1,43 @@
+//! Logs of servers: entries, masking, and causes of failures.
+
+#![no_main]
+
+use app::model::{MyId, log::LogEntry};
+use server::zk::log::{self, Entries};
+
+/// Kubernetes puts it before each line.
+const TIME: &str = "2026-01-02T03:04:05.000000006Z";
+const SECRET: &str = "hunter2!";
+/// An entry takes no further line once it has this size.
+const FULL_ENTRY_BYTES: usize = 8_000;
+/// A mask may be longer than what it hides.
+const MAX_GROWTH: usize = 8;
+
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    let last_words = log::read(text);
+    assert!(last_words.unreached.is_sorted_by(|one, next| one.myid < next.myid));
+
+    let longest_line = text.lines().map(str::len).max().unwrap_or(0).max(1);
+    let entries = read_entries(text);
+    assert!(entries.is_sorted_by(|one, next| one.at_ns < next.at_ns));
+    assert_eq!(entries.is_empty(), text.is_empty());
+    for entry in &entries {
+        assert!(entry.text.len() <= FULL_ENTRY_BYTES + MAX_GROWTH * longest_line);
+        assert!(!entry.text.contains(|c: char| c.is_control() && c != '\n' && c != '\t'), "{:?}", entry.text);
+        log::is_of_probe(&entry.text);
+    }
+
+    // No text before a password keeps it from being masked.
+    if !entries.iter().any(|entry| entry.text.contains(SECRET)) {
+        let last_line = text.lines().last().unwrap_or_default();
+        let entries = read_entries(&format!("{last_line} password={SECRET}"));
+        assert!(!entries.iter().any(|entry| entry.text.contains(SECRET)), "{entries:?}");
+    }
+});
+
+fn read_entries(text: &str) -> Vec<LogEntry> {
+    let mut reader = Entries::of(MyId::default(), "zk-0", false);
+    let mut entries: Vec<LogEntry> = text.lines().filter_map(|line| reader.push(&format!("{TIME} {line}"))).collect();
+    entries.extend(reader.end());
+    entries
+}
