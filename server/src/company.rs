@@ -196,8 +196,11 @@ impl Company {
     /// Some providers refuse whoever asks for a scope that they do not know, so a guess is only made of those that they name.
     fn scopes(&self, provider: &ProviderMetadataWithLogout) -> Vec<Scope> {
         let offered = |scope: &Scope| provider.scopes_supported().is_none_or(|offered| offered.contains(scope));
+        // Keycloak renews sessions without `offline_access`. With it, it refuses people who lack that role, and its sign-out ends nothing here.
+        let is_keycloak = provider.authorization_endpoint().url().path().ends_with("/protocol/openid-connect/auth");
+        let useful = USEFUL.into_iter().filter(|scope| !(is_keycloak && *scope == "offline_access"));
         match self.config.scopes.as_slice() {
-            [] => USEFUL.map(|scope| Scope::new(scope.into())).into_iter().filter(offered).collect(),
+            [] => useful.map(|scope| Scope::new(scope.into())).filter(offered).collect(),
             scopes => scopes.iter().cloned().map(Scope::new).collect(),
         }
     }

@@ -173,7 +173,9 @@ mod tests {
             vec![CoreJwsSigningAlgorithm::EdDsa],
             LogoutProviderMetadata { end_session_endpoint: None, additional_metadata: Default::default() },
         );
-        let client = company.client(&provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]))).unwrap();
+        let provider = provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]));
+        let client = company.client(&provider).unwrap();
+        *company.known.lock().unwrap() = Some(provider.into());
         (company, client)
     }
 
@@ -191,20 +193,47 @@ mod tests {
         CoreIdToken::new(claims, &key(signed_by), CoreJwsSigningAlgorithm::EdDsa, None, None).unwrap()
     }
 
+    /// Signs a valid token for Mei, with these further claims.
+    fn sign(mut claims: Value) -> CoreIdToken {
+        let now_s = Clock.now().ms() / 1_000;
+        for (name, claim) in [("iss", ISSUER.into()), ("sub", "mei".into()), ("iat", now_s.into()), ("exp", Value::from(now_s + 60))] {
+            claims[name] = claim;
+        }
+        let signed = [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()].map(|part| URL_SAFE_NO_PAD.encode(part)).join(".");
+        let signature = key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
+        CoreIdToken::from_str(&format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))).unwrap()
+    }
+
+    #[tokio::test]
+    async fn entra_group_overage_signs_in_without_groups_and_is_reported() {
+        let (company, _) = company();
+        let read = async |claims| {
+            let response = serde_json::json!({ "access_token": "a", "token_type": "Bearer", "id_token": sign(claims).to_string() });
+            company.read(&serde_json::from_value(response).unwrap(), None).await.unwrap()
+        };
+        assert_eq!(read(serde_json::json!({ "aud": "menagerie", "groups": ["ops"] })).await.groups, ["ops"]);
+        assert_eq!(company.trouble(), None);
+
+        let person = read(serde_json::json!({ "aud": "menagerie", "name": "Mei Lin", "_claim_names": { "groups": "src1" } })).await;
+        assert!(person.groups.is_empty());
+        let report = company.trouble().unwrap();
+        assert!(report.starts_with("Mei Lin has too many groups") && report.contains(r#"groups_claim = "roles""#), "{report}");
+    }
+
+    #[test]
+    fn default_scopes_ask_for_offline_access_except_from_keycloak() {
+        let (company, _) = company();
+        let provider = company.known.lock().unwrap().clone().unwrap();
+        for (path, expected) in [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)] {
+            let provider = (*provider).clone().set_authorization_endpoint(AuthUrl::new(format!("{ISSUER}{path}")).unwrap());
+            assert_eq!(company.scopes(&provider).iter().any(|scope| scope.as_str() == "offline_access"), expected, "{path}");
+        }
+    }
+
     #[test]
     fn tokens_of_auth0_zitadel_and_cognito_are_accepted() {
         let (company, client) = company();
-        let is_accepted = |mut claims: Value| {
-            let now_s = Clock.now().ms() / 1_000;
-            for (name, claim) in [("iss", ISSUER.into()), ("sub", "mei".into()), ("iat", now_s.into()), ("exp", Value::from(now_s + 60))] {
-                claims[name] = claim;
-            }
-            let signed =
-                [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()].map(|part| URL_SAFE_NO_PAD.encode(part)).join(".");
-            let signature = key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
-            let token = CoreIdToken::from_str(&format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))).unwrap();
-            company.verified(&client, &token, None).is_ok()
-        };
+        let is_accepted = |claims| company.verified(&client, &sign(claims), None).is_ok();
         assert!(is_accepted(serde_json::json!({ "aud": "menagerie", "updated_at": "2026-01-02T03:04:05.678Z", "email_verified": "true" })));
         assert!(is_accepted(serde_json::json!({ "aud": ["menagerie", "project"], "azp": "menagerie" })));
         assert!(!is_accepted(serde_json::json!({ "aud": ["menagerie", "other"], "azp": "other" })));
