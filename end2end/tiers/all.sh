@@ -7,7 +7,7 @@ set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 PASSED=$STATE/test-all
-PARTS=(fast static external released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages lone harm bench exhaustive)
+PARTS=(fast static external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages lone harm bench exhaustive)
 export MENAGERIE_DEMO=e2e
 
 # packages: opens everything that people download, and runs the programs in it.
@@ -36,6 +36,7 @@ run_part() {
     fast) "$TIERS/fast.sh" all ;;
     static) "$TIERS/static.sh" all ;;
     external | released) "$TIERS/fast.sh" "$1" ;;
+    keycloak) "$SERVICES/keycloak.sh" "$TIERS/fast.sh" keycloak ;;
     cluster-*) "$TIERS/cluster.sh" test --partition "count:${1#cluster-}/3" ;;
     exclusive | audit | lone) "$TIERS/cluster.sh" "$1" ;;
     browser) "$TIERS/browser.sh" test ;;

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# fast.sh all | lint | test FILTER... | external [FILTER...] | released: the checks that need no kubelet.
+# fast.sh all | lint | test FILTER... | external [FILTER...] | keycloak | released: the checks that need no kubelet.
 #
-# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, and `released`
-# those beside a build of the released commit.
+# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, `released`
+# those beside a build of the released commit, and `keycloak` those against the Keycloak that services/keycloak.sh has started.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -50,7 +50,13 @@ external() {
   timed "Alertmanager" "$LOCAL/binaries.sh" alertmanager
   ln -sfn "$SERVICES/alertmanager.sh" "$BIN/alertmanager"
   export ALERTMANAGER
-  integration_tests external "Tests against external programs" --test it --run-ignored only -E 'test(/^external::/)' "$@"
+  integration_tests external "Tests against external programs" --test it --run-ignored only \
+    -E 'test(/^external::/) - test(/^external::keycloak::/)' "$@"
+}
+
+keycloak() {
+  set_up
+  integration_tests keycloak "Tests against Keycloak" --test it --run-ignored only -E 'test(/^external::keycloak::/)'
 }
 
 # build_released COMMIT: builds the server of that commit into the cache, once. Needs the repository's history.
@@ -74,7 +80,7 @@ released() {
 }
 
 case ${1:-} in
-  all | lint | external | released) "$@" ;;
+  all | lint | external | keycloak | released) "$@" ;;
   test) filtered "${@:2}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

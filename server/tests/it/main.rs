@@ -25,6 +25,7 @@ mod credentials;
 mod credentials_tls;
 mod doors;
 mod forbidden;
+mod group_roles;
 mod language;
 mod least_privilege;
 mod live;
@@ -69,6 +70,8 @@ mod external {
     mod alert_receivers;
     mod company;
     mod forecasts;
+    /// Slow to start, so only `make test-all` runs these.
+    mod keycloak;
     mod pgbouncer;
 }
 

@@ -16,6 +16,7 @@ pub mod events;
 pub mod identity;
 pub mod installed;
 pub mod kazoo;
+pub mod keycloak;
 pub mod kube;
 pub mod kubelet;
 pub mod labelled;

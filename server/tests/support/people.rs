@@ -79,6 +79,13 @@ impl Program {
         told(self.ask("GET", path).send().await.unwrap()).await
     }
 
+    /// Whether it may view anything. Fails if the token itself is refused.
+    pub async fn can_view(&self) -> bool {
+        let (status, me) = self.get("/me").await;
+        assert_eq!(status, 200, "{me}");
+        me["verbs"].as_array().unwrap().contains(&"view".into())
+    }
+
     /// Status and JSON of a POST.
     pub async fn post(&self, path: &str, body: &Value) -> (u16, Value) {
         told(self.ask("POST", path).json(body).send().await.unwrap()).await

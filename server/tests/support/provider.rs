@@ -14,7 +14,7 @@ use super::{environment::program, panel::patient, process::free};
 /// The client's secret, and the person.
 pub const SECRET: &str = "what only the panel and the provider know";
 pub const MEI: &str = "mei@acme.example";
-const PASSWORD: &str = "password";
+pub const PASSWORD: &str = "password";
 const HASH: &str = "$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W";
 
 /// dex, which forgets everybody and has new keys when it starts again.
@@ -96,7 +96,11 @@ impl Browser {
     }
 
     pub async fn post(&self, path: &str) -> Response {
-        self.client.post(format!("{}{path}", self.panel)).header("sec-fetch-site", "same-origin").send().await.unwrap()
+        self.post_form(path, &[]).await
+    }
+
+    pub async fn post_form(&self, path: &str, form: &[(&str, &str)]) -> Response {
+        self.client.post(format!("{}{path}", self.panel)).header("sec-fetch-site", "same-origin").form(form).send().await.unwrap()
     }
 
     /// Follows a redirect as long as it leads on within the provider, and answers where it leads back to, or the page that it ends at.
@@ -121,10 +125,26 @@ impl Browser {
             Err(form) => form,
         };
         assert!(page.contains("name=\"password\""), "{url}: {page}");
-        let action = page.split("action=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or_default().replace("&amp;", "&");
-        let to = reqwest::Url::parse(&url).unwrap().join(&action).unwrap();
-        let typed = self.client.post(to).form(&[("login", MEI), ("password", PASSWORD)]).send().await.unwrap();
-        self.follow(typed).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
+        // dex calls the field `login`, and Keycloak `username`.
+        self.submit(&url, &page, &[("login", MEI), ("username", MEI), ("password", PASSWORD)]).await
+    }
+
+    /// Submits the form of a provider's page, and returns the panel's path that it leads to.
+    async fn submit(&self, url: &str, page: &str, fields: &[(&str, &str)]) -> String {
+        let action = attribute_after(page, "action=\"").unwrap_or_else(|| panic!("{url} has no form: {page}"));
+        let to = reqwest::Url::parse(url).unwrap().join(&action).unwrap();
+        let response = self.client.post(to).form(fields).send().await.unwrap();
+        self.follow(response).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
+    }
+
+    /// Whether the provider has no session for this browser.
+    pub async fn is_asked_for_password(&self) -> bool {
+        self.follow(self.get("/login/company").await).await.is_err_and(|(_, page)| page.contains("name=\"password\""))
+    }
+
+    /// Follows the redirect to the provider's sign-out, and returns the panel's path that it ends at.
+    pub async fn finish_sign_out(&self, redirect: Response) -> String {
+        self.follow(redirect).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
     }
 
     /// The whole way; answers where it ends.
@@ -132,4 +152,9 @@ impl Browser {
         let back = self.way_back(next).await;
         super::panel::TestPanel::leads_to(&self.get(&back).await)
     }
+}
+
+fn attribute_after(page: &str, start: &str) -> Option<String> {
+    let (value, _) = page.split_once(start)?.1.split_once('"')?;
+    Some(value.replace("&amp;", "&"))
 }
