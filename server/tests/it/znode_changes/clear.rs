@@ -69,3 +69,28 @@ async fn clear_works_beside_a_consumer_and_its_undo_brings_back_no_consumed_item
     let left: Vec<String> = (consumed..ITEMS).map(|n| format!("{n:04}")).collect();
     assert_eq!(desk.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(left));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn clear_leaves_a_child_whole_while_a_client_writes_to_it() {
+    let desk = Desk::new("clear-busy").await;
+    let fill = [
+        "for name in ['a', 'busy']: zk.create(f'{root}/q/{name}/payload', makepath=True)",
+        "t = zk.transaction()",
+        "for name in [''] + [f'/{n}' for n in range(1_100)]: t.create(f'{root}/q/large{name}')",
+        "t.commit()",
+    ];
+    desk.kazoo(&fill).await;
+    let (worker, busy) = (desk.other().await, desk.at("/q/busy"));
+    worker.sync("/").await.unwrap();
+    let work = async {
+        while worker.set_data(&busy, b"", None).await.is_ok() {}
+        std::future::pending().await
+    };
+    let change = tokio::select! {
+        change = work => change,
+        change = desk.done("clear", json!({ "path": desk.at("/q"), "confirm": "q" })) => change,
+    };
+    assert_eq!(change["cleared"], json!({ "deleted": 2, "skipped": 1, "remaining": 0 }));
+    let left = desk.kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/busy')"]).await;
+    assert_eq!(left, json!(["busy", "payload"]));
+}
