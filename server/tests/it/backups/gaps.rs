@@ -163,12 +163,17 @@ async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
     let credential = json!({"kind": "digest", "name": "app", "password": "sesame", "scope": scope, "usedFor": "admin"});
     assert_eq!(source.admin.post("/credentials", &credential).await.0, 201);
     assert_eq!(source.back_up().await["complete"], true);
-    let (_target, into) = source.target().await;
+    let (target, into) = source.target().await;
     let identical = (0, format!("{into}: 2 znodes as in the backup, 0 different\n"));
     assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
 
-    sqlx::query("update restore set state = 'failed', why = 'stopped'").execute(&source.database.pool).await.unwrap();
-    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+    let address = target.client_address().await;
+    for meanwhile in [&[][..], &["zk.delete('/closed')", "zk.create('/other')"]] {
+        sqlx::query("update restore set state = 'failed', why = 'stopped'").execute(&source.database.pool).await.unwrap();
+        kazoo(&address, "/", meanwhile).await;
+        assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
+        assert_eq!(kazoo(&address, "/", &["zk.add_auth('digest', 'app:sesame')", "result = zk.get('/closed')[0].decode()"]).await, "x");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -29,7 +29,7 @@ const MAX_CHECKED_SCHEMES: usize = 16;
 
 /// Checks the file against the target, creates the znodes, advances their counters, compares them, and sets narrow ACLs last.
 ///
-/// `attempts` are the failed restores that this one continues.
+/// `attempts` are the failed restores that this one continues, newest first.
 pub async fn run(
     services: &Arc<Services>,
     cx: &OpContext,
@@ -45,13 +45,18 @@ pub async fn run(
     let Checked { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
-    // Znodes that have their own ACLs by now may refuse to be read, so a whole comparison isn't repeated.
-    if let Some(compared) = attempts.iter().find(|attempt| needs_login && attempt.same + attempt.different == znodes) {
-        passes.restore.same = compared.same;
-        passes.restore.different = compared.different;
-        passes.restore.gaps = compared.gaps.clone();
-    } else {
-        passes.create_and_compare(&mut target).await?;
+    passes.create(&mut target).await?;
+
+    // Znodes that have their own ACLs by now may refuse to be read, so a comparison stands as long as nothing was created after it.
+    let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
+    let last_effective = attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
+    match last_effective.filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt)) {
+        Some(compared) => {
+            passes.restore.same = compared.same;
+            passes.restore.different = compared.different;
+            passes.restore.gaps = compared.gaps.clone();
+        }
+        None => passes.compare(&mut target).await?,
     }
 
     if needs_login {
@@ -107,12 +112,15 @@ impl Passes<'_> {
         Ok(Checked { znodes: survey.znodes, needs_login })
     }
 
-    async fn create_and_compare(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
+    async fn create(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
         let mut file = self.open().await?;
         while let Some(records) = self.next(&mut file).await? {
             self.restore.written += target.create(records, self.restore.gaps.has_counters).await?;
         }
+        Ok(())
+    }
 
+    async fn compare(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
         let mut file = self.open().await?;
         while let Some(records) = self.next(&mut file).await? {
             self.advance_counters(target, &records).await?;
