@@ -87,7 +87,7 @@ impl Services {
     /// One whose file stays is not forgotten, and so is tried again after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
         // An incomplete one must not pass for the last complete one.
-        self.check_older_backups(Some(name)).await?;
+        let unchecked = self.check_older_backups(Some(name)).await?;
         let keep = self.config.backup.keep.into();
         // Those of a deleted ensemble of this name stay.
         let own = || async {
@@ -97,7 +97,7 @@ impl Services {
         for at in retention::before_drops(&own().await?, keep) {
             self.store.mark_backup_before_drop(name, at).await?;
         }
-        for at in retention::expired(&own().await?, keep) {
+        for at in retention::expired(&own().await?, keep, &unchecked) {
             self.archive()?.remove(&key(name, at)).await.map_err(|error| Error::internal("could not remove a file").because(error))?;
             self.store.forget_backup(name, at).await?;
         }

@@ -26,13 +26,16 @@ pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
 
 /// Returns the backups to remove. `all` is newest first.
 ///
-/// Beside the newest `keep`, these stay: the newest complete one, and of those before a drop the newest `keep` and the largest.
-pub fn expired(all: &[Backup], keep: usize) -> Vec<Timestamp> {
+/// Beside the newest `keep`, these stay: the newest complete one, and of those before a drop the newest `keep` and the largest. If the newest complete
+/// one is among the `unchecked`, the newest that is known to be complete stays too.
+pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
     let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
     let Some(first_old) = done().nth(keep) else { return Vec::new() };
     let before_drop = || done().filter(|backup| backup.precedes_drop);
     let largest = before_drop().min_by_key(|backup| Reverse(backup.znodes));
-    let protected = before_drop().take(keep).chain(largest).chain(done().find(|backup| backup.is_complete()));
+    let complete = || done().filter(|backup| backup.is_complete());
+    let known_complete = complete().find(|backup| !unchecked.contains(&backup.at));
+    let protected = before_drop().take(keep).chain(largest).chain(complete().next()).chain(known_complete);
     let protected: Vec<Timestamp> = protected.map(|backup| backup.at).collect();
     let old = all.iter().filter(|backup| backup.at <= first_old.at && backup.state != BackupState::Running);
     old.map(|backup| backup.at).filter(|at| !protected.contains(at)).collect()
@@ -49,10 +52,19 @@ mod tests {
             all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::begun(Timestamp::from_ms(position)) });
             let marked = before_drops(&all, 2);
             all.iter_mut().for_each(|backup| backup.precedes_drop |= marked.contains(&backup.at));
-            let expired = expired(&all, 2);
+            let expired = expired(&all, 2, &[]);
             all.retain(|backup| !expired.contains(&backup.at));
         }
         all.iter().rev().map(|backup| backup.at.ms()).collect()
+    }
+
+    #[test]
+    fn unchecked_backup_does_not_replace_the_last_complete_one() {
+        let at = Timestamp::from_ms;
+        let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::begun(at(ms)) };
+        let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
+        assert_eq!(expired(&all, 1, &[]), [at(1), at(0)]);
+        assert_eq!(expired(&all, 1, &[at(2)]), [at(0)]);
     }
 
     fn sizes(znodes: &[u64]) -> Vec<(u64, u64)> {
