@@ -12,6 +12,7 @@ use app::{
         driver::Layout,
         object_deed::ObjectDeed,
         objects::{HiddenRow, KeptRow, ObjectPlan, ObjectsPage},
+        operation::OperationState,
     },
 };
 use serde_json::json;
@@ -56,7 +57,9 @@ impl Services {
             return None;
         }
         let deletion = self.store.find_operation(&last.id).await.ok()??;
-        u16::try_from(deletion.plan.now.voters.len()).ok()
+        // Without a quorum, the voters in the plan may be a guess from the replicas.
+        let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.holds();
+        u16::try_from(deletion.plan.now.voters.len()).ok().filter(|_| is_certain)
     }
 
     /// What a deed would change.

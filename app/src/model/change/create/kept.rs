@@ -31,7 +31,8 @@ impl KeptVolumes {
         let is_known_size = self.last_size == Some(members) || usize::from(members) == self.volumes.len();
         let has_volume =
             |ordinal: u16| self.volumes.get(usize::from(ordinal)).is_some_and(|volume| volume.claim.ends_with(&format!("-{ordinal}")));
-        is_known_size && SizeFault::of(members).is_none() && (0..members).all(has_volume)
+        let is_majority = self.last_size.is_none_or(|last| members > last / 2);
+        is_known_size && is_majority && SizeFault::of(members).is_none() && (0..members).all(has_volume)
     }
 
     /// Whether who runs ensembles this way finds the data.
@@ -83,6 +84,7 @@ mod tests {
         assert_eq!([1, 3, 5, 7].map(|members| shrunk.fits(members)), [false, true, true, false]);
         assert_eq!(kept(&[0, 1, 2, 4], Some(3)).members(), Some(3));
         assert_eq!(kept(&[0, 2, 3, 4], Some(3)).members(), None);
+        assert_eq!(kept(&[0], Some(3)).members(), None, "one of three voters elects no leader");
         assert!(!kept(&[0, 1, 2, 3, 4], None).fits(3), "the volumes may list five voters");
     }
 }
