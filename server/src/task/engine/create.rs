@@ -8,6 +8,7 @@ use app::model::{
     plan::Intent,
 };
 use tokio::time::{Instant, sleep};
+use tracing::warn;
 
 use super::{
     by_owner,
@@ -15,7 +16,7 @@ use super::{
     halt::Halt,
     run::Run,
 };
-use crate::zk::reconfig::SuperUser;
+use crate::zk::reconfig::{ReconfigError, SuperUser};
 
 /// Between two looks whether the platform has made the object beneath its own.
 const LOOK: Duration = Duration::from_secs(1);
@@ -72,6 +73,11 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
         let addresses: Vec<_> = through.hosts.iter().map(|host| host.address).collect();
         let written = async { SuperUser::anybody(&addresses).await?.record_size(&name.name, voters).await }.await;
         let Err(error) = written else { return Ok(()) };
+        if matches!(error, ReconfigError::NoAuth) {
+            // Waiting wouldn't help, and the ensemble serves.
+            warn!(ensemble = %name, voters, "could not set the operator's CLUSTER_SIZE: the members require sign-in or an ACL refuses");
+            return Ok(());
+        }
         let evidence = format!("CLUSTER_SIZE: {}", error.word());
         run.keep(vec![check(Condition::OwnerCaughtUp, false, evidence, run.services.clock.now())]).await?;
         run.in_time(Condition::OwnerCaughtUp)?;
