@@ -114,7 +114,11 @@ impl Session {
                 Read::Children(path) => reader.add_get_children(path.as_str())?,
             }
         }
-        reader.commit().await
+        match reader.commit().await {
+            // From 3.8.8 and 3.9.7 on, a server refuses more than `multiRead.maxResponseBytes` or `multiRead.maxOps`.
+            Err(Error::BadArguments(_)) => Ok(self.one_by_one(reads).await),
+            results => results,
+        }
     }
 
     /// Before 3.6 a server closes the session of who asks for many at once.
