@@ -67,8 +67,8 @@ pub(super) fn opensaola_namespace() -> String {
 
 /// Those that are supported and have an official image.
 pub(super) fn versions() -> Vec<VersionOffer> {
-    // The first is the default. 3.9.4 has known vulnerabilities, and stays for programs that ask for it.
-    ["3.9.5", "3.9.4", "3.8.6"]
+    // The first is the default. All but 3.9.7 and 3.8.8 have known vulnerabilities, and stay for programs that ask for them.
+    ["3.9.7", "3.9.5", "3.9.4", "3.8.8", "3.8.6"]
         .map(|v| VersionOffer { version: v.into(), image: format!("docker.io/library/zookeeper:{v}"), driver: DriverKind::StatefulSet })
         .into()
 }
