@@ -11,7 +11,7 @@ use crate::support::{
     kazoo::kazoo,
     operations::{serves, until},
     packages::multipart,
-    panel::{signed_in, test_cluster},
+    panel::{TestPanel, signed_in, test_cluster},
     people::program,
     process::PanelProcess,
     shell::Shell,
@@ -78,23 +78,24 @@ async fn no_request_adds_more_than_64_mb() {
     packed.write_all(&vec![b' '; 1 << 20]).unwrap();
     let (kind, bomb) = multipart(&[("file", &packed.finish().unwrap().repeat(200))]);
     let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
-    let cases: [(&str, RequestBuilder, &[u16]); 9] = [
-        ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), &[200]),
-        ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), &[200]),
-        ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), &[200]),
-        ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), &[200]),
-        ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), &[409]),
-        ("deep path", editor.ask("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), &[422]),
-        ("many values", editor.ask("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), &[413]),
-        ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), &[413, 422]),
-        ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), &[200]),
+    let cases: [(&str, RequestBuilder, u16); 9] = [
+        ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), 200),
+        ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
+        ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
+        ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), 200),
+        ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
+        ("deep path", editor.ask("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
+        ("many values", editor.ask("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), 413),
+        ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), 303),
+        ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), 200),
     ];
-    for (name, request, statuses) in cases {
+    for (name, request, expected) in cases {
         let (answer, added_kb) = process.added_kb(request.send()).await;
         let answer = answer.unwrap();
         let status = answer.status().as_u16();
         println!("{name}: {status}, {added_kb} kB");
-        assert!(statuses.contains(&status), "{name}: {status} {:.500}", answer.text().await.unwrap());
+        assert!(status != 303 || TestPanel::leads_to(&answer).contains("problem="), "{name}: {}", TestPanel::leads_to(&answer));
+        assert_eq!(status, expected, "{name}: {:.500}", answer.text().await.unwrap());
         assert!(added_kb < 64_000, "{name} added {added_kb} kB");
     }
 }

@@ -178,7 +178,7 @@ async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
-    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
     source.back_up().await;
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
     let jaas = r#"Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="sesame"; };"#;
@@ -190,7 +190,8 @@ async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
 
     let own = somebody(&source.panel, "team", "admin", &source.ensemble.name().to_string()).await;
     let services = &source.panel.panel.services;
+    until("it looks empty", 120, async || services.present.board.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())).await;
     services.bind_role(&actor::admin("admin"), &own.id, "admin", &into).await.unwrap();
-    let page = own.read(&source.address()).await;
-    assert!(page.contains("Restore") && !page.contains(&into), "{page}");
+    // The page offers an ensemble whose answer comes late.
+    until("none is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
 }
