@@ -176,7 +176,7 @@ async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
             "conditions": [condition("PodScheduled", "True"), condition("Initialized", "True"), condition("ContainersReady", ready), condition("Ready", ready)],
             "containerStatuses": [{
                 "name": container.name, "image": container.image, "imageID": "", "restartCount": 0, "started": true, "ready": is_ready,
-                "state": {"running": {"startedAt": started}},
+                "state": {"running": {"startedAt": started}}, "resources": container.resources,
             }],
         });
         let patch = Patch::Merge(json!({"metadata": {"uid": pod.uid()}, "status": status}));
