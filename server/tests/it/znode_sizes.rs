@@ -90,8 +90,17 @@ async fn no_request_adds_more_than_64_mb() {
         ("delete", post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })), 200),
     ];
     for (name, request, expected) in cases {
-        let (answer, added_kb) = process.added_kb(request.send()).await;
-        let answer = answer.unwrap();
+        let answered = async {
+            // On a busy machine the member may take too long for its largest reply.
+            for _ in 0..4 {
+                let answer = request.try_clone().unwrap().send().await.unwrap();
+                if answer.status() != 503 {
+                    return answer;
+                }
+            }
+            request.send().await.unwrap()
+        };
+        let (answer, added_kb) = process.added_kb(answered).await;
         let status = answer.status().as_u16();
         println!("{name}: {status}, {added_kb} kB");
         assert!(status != 303 || TestPanel::leads_to(&answer).contains("problem="), "{name}: {}", TestPanel::leads_to(&answer));

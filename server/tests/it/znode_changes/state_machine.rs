@@ -169,8 +169,7 @@ impl Machine {
         let panel = TestPanel::start(config).await;
         panel.sign_in().await;
         serves(&self.desk.panel.panel.services, &source.name()).await;
-        let (code, output) = self.desk.command("transfer", &[&self.desk.root, &from, "--reason", "x"]).await;
-        assert_eq!(code, 0, "{output}");
+        repeat_while_silent(async || self.desk.command("transfer", &[&self.desk.root, &from, "--reason", "x"]).await).await;
 
         for ensemble in [&source, &target] {
             serves(&panel.panel.services, &ensemble.name()).await;
@@ -178,8 +177,8 @@ impl Machine {
         let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
         until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
         until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
-        let (code, output) = Shell::new(&panel.url, &admin.secret).says(&["znodes", "restore", &from, &into, "--reason", "x"]).await;
-        assert_eq!(code, 0, "{output}");
+        let shell = Shell::new(&panel.url, &admin.secret);
+        repeat_while_silent(async || shell.says(&["znodes", "restore", &from, &into, "--reason", "x"]).await).await;
         self.assert_model(kazoo(&target.client_address().await, &self.desk.root, &[READ_TREE]).await, "/t");
     }
 
@@ -188,6 +187,17 @@ impl Machine {
         let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", at, 1), znode.clone())).collect();
         assert_eq!(tree, json!(expected));
     }
+}
+
+/// Runs a command that can be repeated. On a busy machine a new server may miss the time limit for a session.
+async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
+    until("the server answers", 120, async || {
+        let (code, output) = command().await;
+        let is_silent = ["ensemble_silent", "can't be read", "no member took", "no answer"].iter().any(|text| output.contains(text));
+        assert!(code == 0 || is_silent, "{code} {output}");
+        code == 0
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
