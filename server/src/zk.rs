@@ -11,6 +11,7 @@ pub mod identity;
 pub mod log;
 pub mod login;
 pub mod mntr;
+pub mod name_list;
 pub mod reconfig;
 pub(crate) mod refusal;
 mod relay;

@@ -1,15 +1,18 @@
-//! A relay on loopback that each session goes through. It makes up for two things that zookeeper-client 0.11 lacks, and passes everything else.
+//! A relay on loopback that each session goes through. It makes up for three things that zookeeper-client 0.11 lacks, and passes everything else.
 //!
 //! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null. In a reply with null data,
 //!   the stat gets the length -1.
 //! - **A limit on replies.** Nobody knows the sizes of znodes before a multi-read, and the library would hold a reply of any size twice. Data beyond
 //!   a [`DataBudget`] is left out, while the stat keeps its length.
+//! - **Long lists of children**, which are streamed to the caller: see [`listing`].
+
+mod listing;
 
 use std::{
     collections::HashMap,
     io,
     net::{Ipv4Addr, SocketAddr},
-    sync::{LazyLock, Mutex, PoisonError},
+    sync::{Arc, LazyLock, Mutex, PoisonError},
 };
 
 use regex::bytes::{NoExpand, Regex};
@@ -20,9 +23,12 @@ use tokio::{
 use tokio_util::task::AbortOnDropHandle;
 use zookeeper_client::Stat;
 
+use self::listing::{Listings, OnName};
+
 /// Operation codes of `ZooDefs.OpCode`.
 const GET_DATA: i32 = 4;
 const GET_CHILDREN: i32 = 8;
+const GET_CHILDREN_AND_STAT: i32 = 12;
 const MULTI_READ: i32 = 22;
 const ERROR: i32 = -1;
 /// The length that jute writes for null.
@@ -79,6 +85,7 @@ impl DataBudget {
 /// A listener on loopback that leads to one server. Open connections outlive it, so that a client can still close its session.
 pub struct Relay {
     pub address: SocketAddr,
+    pub listings: Arc<Listings>,
     _accepting: AbortOnDropHandle<()>,
 }
 
@@ -86,20 +93,29 @@ impl Relay {
     pub async fn open(server: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let address = listener.local_addr()?;
+        let listings = Arc::<Listings>::default();
+        let shared = listings.clone();
         let accepting = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 // The client learns of a failure as it would without the relay: its connection closes.
-                tokio::spawn(relay(client, server));
+                tokio::spawn(relay(client, server, shared.clone()));
             }
         });
-        Ok(Self { address, _accepting: AbortOnDropHandle::new(accepting) })
+        Ok(Self { address, listings, _accepting: AbortOnDropHandle::new(accepting) })
     }
 }
 
-/// The operation of each unanswered request that reads data, by xid.
-type PendingReads = Mutex<HashMap<i32, i32>>;
+/// A request whose reply the relay changes.
+enum PendingRead {
+    Data,
+    Multi,
+    Children(OnName),
+}
 
-async fn relay(mut client: TcpStream, server: SocketAddr) -> io::Result<()> {
+/// The unanswered ones, by xid.
+type PendingReads = Mutex<HashMap<i32, PendingRead>>;
+
+async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings>) -> io::Result<()> {
     let mut server = TcpStream::connect(server).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
@@ -107,7 +123,7 @@ async fn relay(mut client: TcpStream, server: SocketAddr) -> io::Result<()> {
     let (from_server, to_server) = server.split();
     let pending = PendingReads::default();
     tokio::select! {
-        ended = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending) => ended,
+        ended = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => ended,
         ended = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => ended,
     }
 }
@@ -116,6 +132,7 @@ async fn forward_requests(
     mut from: BufReader<impl AsyncRead + Unpin>,
     to: impl AsyncWrite + Unpin,
     pending: &PendingReads,
+    listings: &Listings,
 ) -> io::Result<()> {
     let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
     let placeholder = ENCODED_PLACEHOLDER.as_ref().map_err(io::Error::other)?;
@@ -128,8 +145,14 @@ async fn forward_requests(
         }
         let mut request = vec![0; length];
         from.read_exact(&mut request).await?;
-        if let (true, Some(xid), Some(operation @ (GET_DATA | MULTI_READ))) = (has_header, int_at(&request, 0), int_at(&request, 4)) {
-            pending.lock().unwrap_or_else(PoisonError::into_inner).insert(xid, operation);
+        let read = match int_at(&request, 4).filter(|_| has_header) {
+            Some(GET_DATA) => Some(PendingRead::Data),
+            Some(MULTI_READ) => Some(PendingRead::Multi),
+            Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Children),
+            _ => None,
+        };
+        if let (Some(xid), Some(read)) = (int_at(&request, 0), read) {
+            pending.lock().unwrap_or_else(PoisonError::into_inner).insert(xid, read);
         }
         has_header = true;
         let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
@@ -151,17 +174,22 @@ async fn forward_replies(
         let length = from.read_u32().await?;
         let xid = from.read_i32().await?;
         let body = (&mut from).take(u64::from(length.saturating_sub(4)));
-        let operation = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
-        if operation == Some(MULTI_READ) && length as usize > MAX_REPLY_DATA_BYTES {
+        let read = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
+        let may_shrink = match read {
+            Some(PendingRead::Multi) => length as usize > MAX_REPLY_DATA_BYTES,
+            Some(PendingRead::Children(_)) => true,
+            Some(PendingRead::Data) | None => false,
+        };
+        if may_shrink {
             // The length comes first, and is known only at the end.
             let mut shortened = xid.to_be_bytes().to_vec();
-            Frame { from: body, to: &mut shortened }.pass_reply(operation).await?;
+            Frame { from: body, to: &mut shortened }.pass_reply(read).await?;
             to.write_u32(shortened.len() as u32).await?;
             to.write_all(&shortened).await?;
         } else {
             to.write_u32(length).await?;
             to.write_i32(xid).await?;
-            Frame { from: body, to: &mut to }.pass_reply(operation).await?;
+            Frame { from: body, to: &mut to }.pass_reply(read).await?;
         }
         if !has_whole_frame(from.buffer()) {
             to.flush().await?;
@@ -176,23 +204,25 @@ struct Frame<R, W> {
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    /// Passes the whole reply. `operation` is that of its request, if it reads data.
-    async fn pass_reply(&mut self, operation: Option<i32>) -> io::Result<()> {
-        if let Some(operation) = operation {
-            self.pass_results(operation).await?;
+    async fn pass_reply(&mut self, read: Option<PendingRead>) -> io::Result<()> {
+        if let Some(read) = read {
+            let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
+            match read {
+                // An error has no body.
+                _ if int_at(&header, 8) != Some(0) => {}
+                PendingRead::Data => self.pass_data_and_stat(&mut DataBudget::default()).await?,
+                PendingRead::Multi => self.pass_results().await?,
+                PendingRead::Children(mut on_name) => {
+                    listing::read_names(&mut self.from, &mut on_name).await?;
+                    self.to.write_i32(0).await?;
+                }
+            }
         }
         self.pass(u64::MAX).await
     }
 
-    async fn pass_results(&mut self, operation: i32) -> io::Result<()> {
+    async fn pass_results(&mut self) -> io::Result<()> {
         let mut budget = DataBudget::default();
-        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
-        if int_at(&header, 8) != Some(0) {
-            return Ok(());
-        }
-        if operation == GET_DATA {
-            return self.pass_data_and_stat(&mut budget).await;
-        }
         loop {
             let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
             match int_at(&header, 0) {
@@ -267,6 +297,7 @@ fn has_whole_frame(buffered: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::zk::name_list::Selection;
 
     fn ints(values: &[i32]) -> Vec<u8> {
         values.iter().flat_map(|value| value.to_be_bytes()).collect()
@@ -282,8 +313,30 @@ mod tests {
         let set_data = |data: &[u8]| frame(&[&ints(&[1, 5, 1]), b"/", data, &ints(&[0])]);
         let sent = set_data(&[&ints(&[32]), to_wire(None)].concat());
         let mut received = Vec::new();
-        forward_requests(BufReader::new(sent.as_slice()), &mut received, &PendingReads::default()).await.unwrap_err();
+        forward_requests(BufReader::new(sent.as_slice()), &mut received, &PendingReads::default(), &Listings::default()).await.unwrap_err();
         assert_eq!(received, set_data(&ints(&[NULL])));
+    }
+
+    #[tokio::test]
+    async fn listed_names_reach_the_sink_and_not_the_library_however_a_reply_is_cut() {
+        let string = |text: &str| [&ints(&[text.len() as i32]), text.as_bytes()].concat();
+        let request = |path: &str| frame(&[&ints(&[9, GET_CHILDREN_AND_STAT]), &string(path), &[0]]);
+        let reply = |names: &[&str]| {
+            let list: Vec<u8> = names.iter().flat_map(|name| string(name)).collect();
+            frame(&[&ints(&[9, 0, 0, 0, names.len() as i32]), &list, &[7; STAT_BYTES]])
+        };
+        let sent = reply(&["名字", "b ", "a"]);
+        for capacity in 1..=sent.len() {
+            let (listings, pending) = (Listings::default(), PendingReads::default());
+            let ticket = listings.register("/queue", Selection::new("", 1_000));
+            let (mut to_server, mut to_client) = (Vec::new(), Vec::new());
+            let requests = [frame(&[b"handshake"]), request(&ticket.path)].concat();
+            forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
+            assert!(to_server.ends_with(&request("/queue")));
+            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut to_client, &pending).await.unwrap_err();
+            assert_eq!(to_client, reply(&[]), "{capacity}");
+            assert!(ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]), "{capacity}");
+        }
     }
 
     fn result(operation: i32, body: &[u8]) -> Vec<u8> {
@@ -302,7 +355,7 @@ mod tests {
         };
         for (lengths, kept) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
             let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, MULTI_READ)])));
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Multi)])));
             forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
             let expected: Vec<_> = kept.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
@@ -326,7 +379,7 @@ mod tests {
         };
         let sent = reply(0);
         for capacity in 1..=sent.len() {
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, MULTI_READ)])));
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Multi)])));
             forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
             assert_eq!(received, reply(NULL), "{capacity}");
         }

@@ -98,7 +98,7 @@ impl NoSession {
 #[derive(Clone)]
 pub struct Session {
     pub(super) client: Client,
-    _relay: Arc<Relay>,
+    pub(super) relay: Arc<Relay>,
     /// The pod that it goes through.
     pub pod: String,
     pub(super) reads_many: bool,
@@ -187,7 +187,7 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], known_as
                     Arc::new(Identity::of(logins.iter().filter(|(credential, _)| host.by_tls || credential.scheme != Scheme::Tls)));
                 return Ok(Session {
                     client,
-                    _relay: relay,
+                    relay,
                     pod: host.pod.clone(),
                     reads_many: host.reads_many,
                     known_as,

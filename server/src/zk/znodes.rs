@@ -19,7 +19,11 @@ use futures::future::join_all;
 use tokio::time::timeout;
 use zookeeper_client::Error;
 
-use super::{relay, session::Session};
+use super::{
+    name_list::{NameList, NameSink, Selection},
+    relay,
+    session::Session,
+};
 pub use cache::{Names, NamesCache};
 pub use many::Answer;
 pub use sequence::Counter;
@@ -29,6 +33,10 @@ pub use write::{Created, Missed, Write, WriteError};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(3);
+/// The time for a list of children, which may have millions.
+const LIST_TIMEOUT: Duration = Duration::from_secs(15);
+/// The memory for one parent's names during a walk. A longer list is asked for again, for each part of this size.
+const MAX_LIST_BYTES: usize = 8 << 20;
 const STATS_AT_ONCE: usize = 500;
 
 /// Why a znode could not be read.
@@ -78,10 +86,17 @@ impl Session {
         Ok(stats)
     }
 
-    /// The names of a znode's children, in order.
-    pub async fn names(&self, path: &ZnodePath) -> Result<Names, ReadError> {
-        let (names, stat) = answer(self.client.get_children(path.as_str())).await?;
-        Ok(Names::new(names, stat.pzxid, stat.czxid))
+    /// Returns the names of a znode's children that sort after a given one, as many as fit into [`MAX_LIST_BYTES`].
+    pub async fn names_after(&self, path: &ZnodePath, after: &str) -> Result<NameList, ReadError> {
+        Ok(self.list_into(path, Selection::new(after, MAX_LIST_BYTES)).await?.0.finish())
+    }
+
+    /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.
+    async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
+        let ticket = self.relay.listings.register(path.as_str(), sink);
+        let listed = timeout(LIST_TIMEOUT, self.client.get_children(&ticket.path)).await;
+        let (_, stat) = listed.map_err(|_| ReadError::Lost(None))?.map_err(meaning)?;
+        Ok((ticket.into_sink().ok_or(ReadError::Lost(None))?, convert::stat(&stat)))
     }
 
     /// Children by name, each with what its stat tells.

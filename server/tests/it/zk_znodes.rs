@@ -52,7 +52,7 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
     let many = path("/many");
     let stat = session.stat(&many).await.unwrap();
     let names = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
-    let first = session.children(&many, &names.sorted[..200]).await.unwrap();
+    let first = session.children(&many, &Vec::from_iter(names.sorted.range(0..200).map(str::to_owned))).await.unwrap();
     assert_eq!((names.sorted.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
     let again = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
@@ -68,7 +68,7 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
     };
     let stat = timeout(Duration::from_secs(60), told).await.expect("its own server hears of it");
     let fresh = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
-    assert_eq!((fresh.sorted.len(), fresh.sorted[0].as_str()), (19_999, "n-00001"));
+    assert_eq!((fresh.sorted.len(), fresh.sorted.iter().next()), (19_999, Some("n-00001")));
 }
 
 #[tokio::test]
@@ -82,7 +82,7 @@ async fn what_the_acl_refuses_is_refused_and_digests_stay_masked() {
 
     let session = reader(&Browsing::default(), members).await;
     assert!(matches!(session.data(&path("/secret")).await, Err(ReadError::NoAuth)));
-    assert!(matches!(session.names(&path("/secret")).await, Err(ReadError::NoAuth)));
+    assert!(matches!(session.names_after(&path("/secret"), "").await, Err(ReadError::NoAuth)));
     let told = session.stats(&[path("/secret"), path("/shown"), path("/nowhere")]).await.unwrap();
     assert!(matches!(told[..], [Told::Denied, Told::Stat(_), Told::Gone]), "{told:?}");
     let listed = session.children(&ZnodePath::root(), &["secret".into(), "shown".into()]).await.unwrap();

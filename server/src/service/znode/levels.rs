@@ -1,6 +1,6 @@
 //! The tree opened along a path: one page of children for each znode from the root to the selected one.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ops::Range};
 
 use app::model::{
     EnsembleName,
@@ -11,6 +11,7 @@ use futures::future::try_join_all;
 use crate::{
     service::Services,
     zk::{
+        name_list::NameList,
         session::Session,
         znodes::{ReadError, Told},
     },
@@ -37,15 +38,15 @@ pub async fn read(
             return Ok(closed(path, stat.num_children.unsigned_abs()));
         }
         let names = match services.browsing.names.get(name, session, path, stat).await {
-            Ok(names) => names,
-            Err(ReadError::NoAuth) => return Ok(closed(path, stat.num_children.unsigned_abs())),
+            Ok(names) if !names.sorted.is_truncated() => names,
+            Ok(_) | Err(ReadError::NoAuth) => return Ok(closed(path, stat.num_children.unsigned_abs())),
             Err(error) => return Err(error),
         };
         let shown = match ancestry.get(depth + 1) {
             Some(next) => Shown::around(&names.sorted, next.name()),
             None => Shown::asked(&names.sorted, query),
         };
-        let children = session.children(path, shown.names).await?;
+        let children = session.children(path, &shown.names).await?;
         Ok(ChildrenPage { path: path.clone(), children, total: shown.total, offset: shown.offset })
     });
     try_join_all(levels).await
@@ -66,31 +67,31 @@ fn closed(path: &ZnodePath, total: u32) -> ChildrenPage {
 
 /// The names on a page.
 #[derive(Debug, PartialEq)]
-struct Shown<'a> {
-    names: &'a [String],
+struct Shown {
+    names: Vec<String>,
     total: u32,
     offset: u32,
 }
 
-impl<'a> Shown<'a> {
+impl Shown {
     /// The page that the URL asks for, of those that start with its prefix. Junk asks for the first.
-    fn asked(sorted: &'a [String], query: &ZnodeQuery) -> Self {
-        let from = sorted.partition_point(|name| name.as_str() < query.prefix.as_str());
-        let count = sorted[from..].iter().take_while(|name| name.starts_with(&query.prefix)).count();
-        let matching = &sorted[from..from + count];
-        let offset = query.offset.parse::<usize>().unwrap_or(0);
-        Self::page(matching, if offset < matching.len() { offset } else { 0 })
+    fn asked(sorted: &NameList, query: &ZnodeQuery) -> Self {
+        let prefix = query.prefix.as_str();
+        let matching =
+            sorted.partition_point(|name| name < prefix)..sorted.partition_point(|name| name < prefix || name.starts_with(prefix));
+        let offset = query.offset.parse().ok().filter(|offset| *offset < matching.len());
+        Self::page(sorted, matching, offset.unwrap_or(0))
     }
 
     /// The page with a child, so that the tree does not break off on its way down.
-    fn around(sorted: &'a [String], child: &str) -> Self {
-        let index = sorted.partition_point(|name| name.as_str() < child).min(sorted.len().saturating_sub(1));
-        Self::page(sorted, index / PAGE * PAGE)
+    fn around(sorted: &NameList, child: &str) -> Self {
+        let index = sorted.partition_point(|name| name < child).min(sorted.len().saturating_sub(1));
+        Self::page(sorted, 0..sorted.len(), index / PAGE * PAGE)
     }
 
-    fn page(names: &'a [String], offset: usize) -> Self {
-        let end = names.len().min(offset + PAGE);
-        Self { names: &names[offset..end], total: names.len() as u32, offset: offset as u32 }
+    fn page(sorted: &NameList, matching: Range<usize>, offset: usize) -> Self {
+        let names = sorted.range(matching.start + offset..matching.end).take(PAGE).map(str::to_owned).collect();
+        Self { names, total: matching.len() as u32, offset: offset as u32 }
     }
 }
 
@@ -98,11 +99,11 @@ impl<'a> Shown<'a> {
 mod tests {
     use super::*;
 
-    fn names() -> Vec<String> {
+    fn names() -> NameList {
         (0..20_000).map(|n| format!("n-{n:05}")).collect()
     }
 
-    fn asked(names: &[String], offset: &str, prefix: &str) -> (Option<String>, usize, u32, u32) {
+    fn asked(names: &NameList, offset: &str, prefix: &str) -> (Option<String>, usize, u32, u32) {
         let query = ZnodeQuery { offset: offset.into(), prefix: prefix.into(), ..ZnodeQuery::default() };
         let shown = Shown::asked(names, &query);
         (shown.names.first().cloned(), shown.names.len(), shown.total, shown.offset)
@@ -144,6 +145,6 @@ mod tests {
         let names = names();
         let shown = Shown::around(&names, "n-15007");
         assert_eq!((shown.offset, shown.names.contains(&"n-15007".to_owned())), (15_000, true));
-        assert_eq!(Shown::around(&[], "x").names.len(), 0);
+        assert_eq!(Shown::around(&NameList::default(), "x").names.len(), 0);
     }
 }

@@ -1,6 +1,8 @@
 //! Locks and elections. Clients queue up with ephemeral children whose names end in ZooKeeper's ten digits, and the lowest number is first. The recipes that are
 //! used most are known by those names; of all others nothing is said.
 
+use std::collections::BTreeSet;
+
 use app::model::{
     EnsembleName,
     page::{Queue, QueueKind, QueuePlace, ZnodePage},
@@ -22,8 +24,8 @@ impl Services {
         place(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
         let names = self.browsing.names.get(name, &session, &page.path, &page.stat).await.ok()?;
-        let (kind, order) = in_order(&names.sorted)?;
-        let first: Vec<ZnodePath> = order.iter().take(SHOWN).map(|name| page.path.child(name)).collect();
+        let (kind, order) = first_in_order(names.sorted.iter())?;
+        let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
         let stats = session.stats(&first).await.ok()?;
         let mut places = Vec::with_capacity(first.len());
         for (path, told) in first.into_iter().zip(stats) {
@@ -32,17 +34,24 @@ impl Services {
             places.push(QueuePlace { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
         self.name_clients(cx, name, &mut places).await;
-        Some(Queue { kind, places, total: order.len() as u64 })
+        Some(Queue { kind, places, total: names.sorted.len() as u64 })
     }
 }
 
-/// The names in the order of their numbers, where all of them are places in one queue.
-fn in_order(names: &[String]) -> Option<(QueueKind, Vec<&str>)> {
-    let mut places =
-        names.iter().map(|name| place(name).map(|(kind, number)| (number, kind, name.as_str()))).collect::<Option<Vec<_>>>()?;
-    places.sort_unstable_by_key(|(number, ..)| *number);
-    let kind = places.first()?.1;
-    places.iter().all(|place| place.1 == kind).then(|| (kind, places.into_iter().map(|(.., name)| name).collect()))
+/// Returns the names with the lowest numbers, if all names are places in one queue.
+fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind, Vec<&'a str>)> {
+    let (mut queue_kind, mut first) = (None, BTreeSet::new());
+    for name in names {
+        let (kind, number) = place(name)?;
+        if *queue_kind.get_or_insert(kind) != kind {
+            return None;
+        }
+        first.insert((number, name));
+        if first.len() > SHOWN {
+            first.pop_last();
+        }
+    }
+    Some((queue_kind?, first.into_iter().map(|(_, name)| name).collect()))
 }
 
 fn place(name: &str) -> Option<(QueueKind, u32)> {
@@ -56,8 +65,7 @@ mod tests {
     use super::*;
 
     fn ordered(names: &[&str]) -> Option<(QueueKind, Vec<String>)> {
-        let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-        in_order(&names).map(|(kind, order)| (kind, order.into_iter().map(str::to_owned).collect()))
+        first_in_order(names.iter().copied()).map(|(kind, order)| (kind, order.into_iter().map(str::to_owned).collect()))
     }
 
     #[test]

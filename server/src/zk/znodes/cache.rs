@@ -2,37 +2,34 @@
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, znode::ZnodePath};
+use app::model::{EnsembleName, Zxid, znode::ZnodePath};
 use moka::future::Cache;
 
 use super::{ReadError, Session, Stat};
-use crate::zk::session::KnownAs;
+use crate::zk::{
+    name_list::{NameList, Selection},
+    session::KnownAs,
+};
 
 /// Bytes of names kept, over all ensembles.
 const KEPT_BYTES: u64 = 64 * 1024 * 1024;
+/// The memory for the names of one parent.
+const MAX_LIST_BYTES: usize = 24 << 20;
 /// How long they are kept at most.
 const KEPT_FOR: std::time::Duration = std::time::Duration::from_secs(30);
 
 /// The names of a znode's children.
 #[derive(Debug)]
 pub struct Names {
-    /// In order.
-    pub sorted: Vec<String>,
-    pzxid: i64,
-    czxid: i64,
-    bytes: u32,
+    pub sorted: NameList,
+    pzxid: Zxid,
+    czxid: Zxid,
 }
 
 impl Names {
-    pub(super) fn new(mut names: Vec<String>, pzxid: i64, czxid: i64) -> Self {
-        names.sort_unstable();
-        let bytes = names.iter().map(|name| name.len() + size_of::<String>()).sum::<usize>();
-        Self { sorted: names, pzxid, czxid, bytes: u32::try_from(bytes).unwrap_or(u32::MAX) }
-    }
-
     /// Whether they still are its children: making and deleting one moves `pzxid`, making the parent anew moves `czxid`.
     fn hold(&self, stat: &Stat) -> bool {
-        (self.pzxid.cast_unsigned(), self.czxid.cast_unsigned()) == (stat.pzxid.0, stat.czxid.0)
+        (self.pzxid, self.czxid) == (stat.pzxid, stat.czxid)
     }
 }
 
@@ -44,7 +41,11 @@ pub struct NamesCache {
 
 impl Default for NamesCache {
     fn default() -> Self {
-        let lists = Cache::builder().weigher(|_, names: &Arc<Names>| names.bytes).max_capacity(KEPT_BYTES).time_to_live(KEPT_FOR).build();
+        let lists = Cache::builder()
+            .weigher(|_, names: &Arc<Names>| names.sorted.memory_bytes() as u32)
+            .max_capacity(KEPT_BYTES)
+            .time_to_live(KEPT_FOR)
+            .build();
         Self { lists }
     }
 }
@@ -56,7 +57,8 @@ impl NamesCache {
         if let Some(names) = self.lists.get(&key).await.filter(|names| names.hold(stat)) {
             return Ok(names);
         }
-        let names = Arc::new(session.names(path).await?);
+        let (selection, stat) = session.list_into(path, Selection::new("", MAX_LIST_BYTES)).await?;
+        let names = Arc::new(Names { sorted: selection.finish(), pzxid: stat.pzxid, czxid: stat.czxid });
         self.lists.insert(key, names.clone()).await;
         Ok(names)
     }

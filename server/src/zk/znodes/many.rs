@@ -12,6 +12,7 @@ use zookeeper_client::{Error, MultiReadResult};
 
 use super::{ReadError, convert, meaning};
 use crate::zk::{
+    name_list::NameList,
     relay::{self, DataBudget},
     session::Session,
 };
@@ -35,7 +36,7 @@ pub enum Read {
 pub enum Answer {
     /// `None` for null data.
     Data(Option<Vec<u8>>, Stat),
-    Children(Vec<String>),
+    Children(NameList),
     Denied,
     Gone,
 }
@@ -91,6 +92,17 @@ impl Session {
             Some(Reply::Answer(answer)) => Ok(answer),
             _ => Err(meaning(Error::RuntimeInconsistent)),
         }
+    }
+
+    /// Lists a parent that may have more children than fit into memory, from a name on.
+    pub(super) async fn read_children_after(&self, parent: &ZnodePath, after: &str) -> Result<Reply, ReadError> {
+        let answer = match self.names_after(parent, after).await {
+            Ok(names) => Answer::Children(names),
+            Err(ReadError::NoAuth) => Answer::Denied,
+            Err(ReadError::NoNode) => Answer::Gone,
+            Err(error) => return Err(error),
+        };
+        Ok(Reply::Answer(answer))
     }
 
     /// Sends reads, so many in a request and all requests at once. The answers are in their order.
@@ -152,7 +164,7 @@ fn reply(result: MultiReadResult) -> Result<Reply, ReadError> {
     let answer = match result {
         MultiReadResult::Data { data, stat } if relay::is_omitted(&data, &stat) => return Ok(Reply::Omitted(convert::stat(&stat))),
         MultiReadResult::Data { data, stat } => Answer::Data(relay::from_wire(data, &stat), convert::stat(&stat)),
-        MultiReadResult::Children { children } => Answer::Children(children),
+        MultiReadResult::Children { children } => Answer::Children(NameList::from_iter(children)),
         MultiReadResult::Error { err: Error::NoAuth } => Answer::Denied,
         MultiReadResult::Error { err: Error::NoNode } => Answer::Gone,
         MultiReadResult::Error { err } => return Err(meaning(err)),

@@ -13,14 +13,14 @@ use app::model::{
 use tokio::time::Instant;
 
 use self::{
-    sample::{Sampled, quota},
+    sample::{Sampled, Sampler, quota},
     tally::Tally,
 };
 use super::{
     ReadError, Told,
     many::{Answer, Read, Reply},
 };
-use crate::zk::session::Session;
+use crate::zk::{name_list::NameSink, session::Session};
 
 /// Znodes that are looked at in one level.
 const LEVEL: usize = 4_000;
@@ -59,17 +59,37 @@ impl Measuring<'_> {
         while !parents.is_empty() && self.may_go_on().await? {
             let (now, later) = parents.split_at(listed_at_once(parents));
             parents = later;
-            let reads: Vec<Read> = now.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
-            let answers = self.session.read_many(&reads, AT_ONCE).await?;
-            for ((parent, _), answer) in now.iter().zip(answers) {
-                self.tally.is_partial |= matches!(answer, Reply::Answer(Answer::Denied));
-                if let Reply::Answer(Answer::Children(names)) = answer {
-                    self.tally.listed(&parent.path, &names);
-                    level.extend(parent.children(names, each));
-                }
+            for sampler in self.list(now, each).await? {
+                self.tally.listed(&sampler);
+                level.extend(sampler.into_sample());
             }
         }
         Ok(level)
+    }
+
+    /// Lists parents in one request, and samples at most `each` children of each.
+    async fn list(&mut self, parents: &[Parent], each: usize) -> Result<Vec<Sampler>, ReadError> {
+        let mut samplers = Vec::new();
+        if let [(parent, _)] = parents {
+            // It may have millions.
+            match self.session.list_into(&parent.path, Sampler::new(parent, each)).await {
+                Ok((sampler, _)) => samplers.push(sampler),
+                Err(ReadError::NoAuth) => self.tally.is_partial = true,
+                Err(ReadError::NoNode) => {}
+                Err(error) => return Err(error),
+            }
+            return Ok(samplers);
+        }
+        let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
+        for ((parent, _), reply) in parents.iter().zip(self.session.read_many(&reads, AT_ONCE).await?) {
+            self.tally.is_partial |= matches!(reply, Reply::Answer(Answer::Denied));
+            if let Reply::Answer(Answer::Children(names)) = reply {
+                let mut sampler = Sampler::new(parent, each);
+                names.iter().for_each(|name| sampler.add(name));
+                samplers.push(sampler);
+            }
+        }
+        Ok(samplers)
     }
 
     /// Counts a level, and answers the parents in it.

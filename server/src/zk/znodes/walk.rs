@@ -101,13 +101,11 @@ impl Walk {
         let mut frontier = Frontier::default();
         let ancestry = last.ancestry();
         for (path, next) in ancestry.iter().zip(ancestry.iter().skip(1).map(Some).chain([None])).filter(|(path, _)| root.holds(path)) {
-            let mut names = match session.names(path).await {
-                Ok(names) => names.sorted,
-                Err(ReadError::NoNode | ReadError::NoAuth) => Vec::new(),
+            match session.names_after(path, next.map_or("", ZnodePath::name)).await {
+                Ok(names) => frontier.put_first(path.clone(), names),
+                Err(ReadError::NoNode | ReadError::NoAuth) => {}
                 Err(error) => return Err(error),
-            };
-            names.retain(|name| next.is_none_or(|next| name.as_str() > next.name()));
-            frontier.put_first(path.clone(), names);
+            }
         }
         Ok(Self::of(frontier))
     }
@@ -155,7 +153,13 @@ impl Rounds {
             if round.reads.is_empty() {
                 return;
             }
-            let read = async move { session.read_many(&round.reads, each).await.map(|answers| (round, answers)) };
+            let read = async move {
+                let replies = match &round.lists_after {
+                    Some(after) => vec![session.read_children_after(round.reads[0].path(), after).await?],
+                    None => session.read_many(&round.reads, each).await?,
+                };
+                Ok((round, replies))
+            };
             self.under_way.push_back(AbortOnDropHandle::new(tokio::spawn(read)));
         }
     }

@@ -1,8 +1,13 @@
 //! Which children stand for their siblings. Pure.
 
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::{
+    collections::BinaryHeap,
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+};
 
 use app::model::znode::ZnodePath;
+
+use crate::zk::name_list::NameSink;
 
 /// A znode of the sample.
 #[derive(Clone)]
@@ -18,16 +23,41 @@ impl Sampled {
     pub fn root(path: &ZnodePath) -> Self {
         Self { path: path.clone(), weight: 1.0, branch: None }
     }
+}
 
-    /// So many of its children at most. They are chosen by a hash of their paths: no pattern in names misleads, and a tree that is the same tomorrow has not grown.
-    pub fn children(&self, mut names: Vec<String>, most: usize) -> impl Iterator<Item = Self> {
-        let all = names.len();
-        if all > most {
-            names.sort_by_cached_key(|name| BuildHasherDefault::<DefaultHasher>::new().hash_one((&self.path, name)));
-            names.truncate(most);
+/// Chooses children of one parent by a hash of their paths: no pattern in names misleads, and a tree that is the same tomorrow has not grown.
+pub struct Sampler {
+    pub parent: Sampled,
+    /// The number of all its children.
+    pub children: u64,
+    /// The length of all their names.
+    pub name_bytes: u64,
+    max_chosen: usize,
+    chosen: BinaryHeap<(u64, String)>,
+}
+
+impl Sampler {
+    pub fn new(parent: &Sampled, max_chosen: usize) -> Self {
+        Self { parent: parent.clone(), children: 0, name_bytes: 0, max_chosen, chosen: BinaryHeap::new() }
+    }
+
+    pub fn into_sample(self) -> impl Iterator<Item = Sampled> {
+        let Sampled { path, weight, branch } = self.parent;
+        let weight = weight * (self.children as f64 / self.chosen.len() as f64);
+        self.chosen.into_sorted_vec().into_iter().map(move |(_, name)| Sampled { path: path.child(&name), weight, branch })
+    }
+}
+
+impl NameSink for Sampler {
+    fn add(&mut self, name: &str) {
+        self.children += 1;
+        self.name_bytes += name.len() as u64;
+        let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one((&self.parent.path, name));
+        if self.chosen.len() < self.max_chosen {
+            self.chosen.push((hash, name.to_owned()));
+        } else if let Some(mut highest) = self.chosen.peek_mut().filter(|highest| hash < highest.0) {
+            *highest = (hash, name.to_owned());
         }
-        let weight = self.weight * (all as f64 / names.len() as f64);
-        names.into_iter().map(move |name| Self { path: self.path.child(&name), weight, branch: self.branch })
     }
 }
 
@@ -56,12 +86,17 @@ mod tests {
 
     #[test]
     fn a_sample_stands_for_all_whatever_the_order_or_pattern_of_names() {
-        let names: Vec<String> = (0..20_000).map(|n| format!("item-{n:05}")).collect();
-        let root = Sampled::root(&ZnodePath::root());
-        let sample: Vec<Sampled> = root.children(names.clone(), 2_000).collect();
+        let mut names: Vec<String> = (0..20_000).map(|n| format!("item-{n:05}")).collect();
+        let sample_of = |names: &[String]| {
+            let mut sampler = Sampler::new(&Sampled::root(&ZnodePath::root()), 2_000);
+            names.iter().for_each(|name| sampler.add(name));
+            sampler.into_sample()
+        };
+        let sample: Vec<Sampled> = sample_of(&names).collect();
         assert_eq!(sample.iter().map(|znode| znode.weight).sum::<f64>(), 20_000.0);
         let tenths: f64 = sample.iter().filter(|znode| znode.path.as_str().ends_with('0')).map(|znode| znode.weight).sum();
         assert!((1_500.0..2_500.0).contains(&tenths), "{tenths}");
-        assert!(root.children(names.into_iter().rev().collect(), 2_000).zip(&sample).all(|(again, first)| again.path == first.path));
+        names.reverse();
+        assert!(sample_of(&names).zip(&sample).all(|(again, first)| again.path == first.path));
     }
 }

@@ -10,7 +10,7 @@ use app::model::{
     },
 };
 
-use super::sample::Sampled;
+use super::sample::{Sampled, Sampler};
 
 /// Branches that are named for each measure, and wide parents.
 const NAMED: usize = 30;
@@ -55,10 +55,10 @@ impl Tally {
     }
 
     /// Takes note of a list of children that is long.
-    pub fn listed(&mut self, path: &ZnodePath, names: &[String]) {
-        let list_bytes = HEAD + names.iter().map(|name| LENGTH + name.len() as u64).sum::<u64>();
+    pub fn listed(&mut self, listed: &Sampler) {
+        let list_bytes = HEAD + listed.children * LENGTH + listed.name_bytes;
         if list_bytes > PACKET_LIMIT / 2 {
-            self.wide.push(Wide { path: path.clone(), children: names.len() as u64, list_bytes });
+            self.wide.push(Wide { path: listed.parent.path.clone(), children: listed.children, list_bytes });
         }
     }
 

@@ -1,7 +1,7 @@
 //! What a walk has before it, in its order. A round asks for the first things that are not known, whichever parents they have: so requests are full in a
 //! tree of any shape, and what is read ahead grows with the depth of the tree and not with its size. Pure.
 
-use std::{collections::VecDeque, vec};
+use std::{collections::VecDeque, mem};
 
 use app::model::znode::ZnodePath;
 
@@ -9,7 +9,7 @@ use super::{
     super::many::{Answer, Read, Reply},
     Found, Step,
 };
-use crate::zk::relay::MAX_REPLY_DATA_BYTES;
+use crate::zk::{name_list::NameList, relay::MAX_REPLY_DATA_BYTES};
 
 /// So many names in a list count as one read.
 const NAMES_A_READ: usize = 16;
@@ -41,8 +41,10 @@ enum Slot {
     AskedAgain(u64),
     /// The children of a znode, of which only the number is known.
     Unlisted(ZnodePath, usize),
-    /// Children of which only the names are known; never none.
-    Unread(ZnodePath, vec::IntoIter<String>, ChildSize),
+    /// The same for a parent with very many, from a name on. They are listed in parts.
+    UnlistedAfter(ZnodePath, String),
+    /// Children of which only the names are known, from the index `next` on; never none.
+    Unread { parent: ZnodePath, names: NameList, next: usize, size: ChildSize },
 }
 
 /// The size to expect of unread children.
@@ -67,6 +69,8 @@ impl Slot {
 /// Reads that are sent together.
 pub struct Round {
     pub reads: Vec<Read>,
+    /// Set if the only read lists a parent with very many children: the name after which to go on.
+    pub lists_after: Option<String>,
     number: u64,
 }
 
@@ -74,17 +78,18 @@ impl Frontier {
     /// One znode, with whatever is below it.
     pub fn at(root: &ZnodePath) -> Self {
         let mut this = Self::default();
-        this.put_first(root.parent().unwrap_or_else(ZnodePath::root), vec![root.name().to_owned()]);
+        this.put_first(root.parent().unwrap_or_else(ZnodePath::root), NameList::from_iter([root.name()]));
         this
     }
 
     /// Puts children before everything else.
-    pub fn put_first(&mut self, parent: ZnodePath, mut names: Vec<String>) {
-        if !names.is_empty() {
-            names.sort_unstable();
-            let size = if names.len() > WIDE { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
-            self.slots.push_front(Slot::Unread(parent, names.into_iter(), size));
+    pub fn put_first(&mut self, parent: ZnodePath, names: NameList) {
+        let Some(last) = names.last() else { return };
+        if names.is_truncated() {
+            self.slots.push_front(Slot::UnlistedAfter(parent.clone(), last.to_owned()));
         }
+        let size = if names.len() > WIDE { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
+        self.slots.push_front(Slot::Unread { parent, names, next: 0, size });
     }
 
     pub fn is_empty(&self) -> bool {
@@ -126,8 +131,10 @@ impl Frontier {
             let free_bytes = MAX_REPLY_DATA_BYTES.saturating_sub(expected_bytes);
             match slot {
                 Slot::Known(_) => ahead += slot.held_bytes(),
-                Slot::Asked { .. } | Slot::AskedAgain(_) | Slot::Unread(_, _, ChildSize::Sampling) => {}
-                Slot::WithoutData(_, bytes) | Slot::Unread(_, _, ChildSize::Bytes(bytes)) if *bytes > free_bytes && !reads.is_empty() => {
+                Slot::Asked { .. } | Slot::AskedAgain(_) | Slot::Unread { size: ChildSize::Sampling, .. } => {}
+                Slot::WithoutData(_, bytes) | Slot::Unread { size: ChildSize::Bytes(bytes), .. }
+                    if *bytes > free_bytes && !reads.is_empty() =>
+                {
                     break;
                 }
                 Slot::WithoutData(path, bytes) => {
@@ -136,15 +143,21 @@ impl Frontier {
                     reads.push(Read::Data(path.clone()));
                     *slot = Slot::AskedAgain(round);
                 }
-                Slot::Unlisted(_, children) if *children > LISTED_ALONE && index > 0 => break,
+                Slot::UnlistedAfter(..) if index > 0 => break,
+                Slot::UnlistedAfter(path, after) => {
+                    let listing = Round { reads: vec![Read::Children(path.clone())], lists_after: Some(mem::take(after)), number: round };
+                    *slot = Slot::Asked { round, reads: 1 };
+                    return listing;
+                }
                 Slot::Unlisted(path, children) => {
                     left = left.saturating_sub(1 + *children / NAMES_A_READ);
                     reads.push(Read::Children(path.clone()));
                     *slot = Slot::Asked { round, reads: 1 };
                 }
-                Slot::Unread(parent, names, size) => {
+                Slot::Unread { parent, names, next, size } => {
+                    let unread = names.len() - *next;
                     let taken = if let ChildSize::Bytes(bytes) = *size {
-                        let taken = left.min(names.len()).min(free_bytes.checked_div(bytes).unwrap_or(left).max(1));
+                        let taken = left.min(unread).min(free_bytes.checked_div(bytes).unwrap_or(left).max(1));
                         expected_bytes += taken * bytes;
                         taken
                     } else {
@@ -152,14 +165,15 @@ impl Frontier {
                         left.min(SAMPLE)
                     };
                     left -= taken;
-                    reads.extend(names.by_ref().take(taken).map(|name| Read::Data(parent.child(&name))));
+                    reads.extend(names.range(*next..*next + taken).map(|name| Read::Data(parent.child(name))));
+                    *next += taken;
                     let asked = Slot::Asked { round, reads: taken };
-                    if names.len() > 0 { self.slots.insert(index, asked) } else { *slot = asked }
+                    if taken < unread { self.slots.insert(index, asked) } else { *slot = asked }
                 }
             }
             index += 1;
         }
-        Round { reads, number: round }
+        Round { reads, lists_after: None, number: round }
     }
 
     /// Puts a reply in the place of each read.
@@ -172,7 +186,7 @@ impl Frontier {
             match slot {
                 Slot::Asked { reads, .. } if is_ended(&slot) => {
                     let run: Vec<(Read, Reply)> = answered.by_ref().take(reads).collect();
-                    if let Some(Slot::Unread(_, _, size @ ChildSize::Sampling)) = self.slots.front_mut() {
+                    if let Some(Slot::Unread { size: size @ ChildSize::Sampling, .. }) = self.slots.front_mut() {
                         *size = ChildSize::Bytes(run.iter().filter_map(|(_, reply)| reply.data_bytes()).max().unwrap_or(0));
                     }
                     for (Read::Data(path) | Read::Children(path), reply) in run {
@@ -194,7 +208,10 @@ impl Frontier {
         if let Reply::Answer(Answer::Data(_, stat)) | Reply::Omitted(stat) = reply
             && stat.num_children > 0
         {
-            self.slots.push_front(Slot::Unlisted(path.clone(), stat.num_children.unsigned_abs() as usize));
+            self.slots.push_front(match stat.num_children.unsigned_abs() as usize {
+                children @ ..=LISTED_ALONE => Slot::Unlisted(path.clone(), children),
+                _ => Slot::UnlistedAfter(path.clone(), String::new()),
+            });
         }
     }
 

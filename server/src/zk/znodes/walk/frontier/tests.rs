@@ -1,7 +1,12 @@
 use super::{super::super::convert, *};
-use crate::zk::relay::DataBudget;
+use crate::zk::{
+    name_list::{NameSink, Selection},
+    relay::DataBudget,
+};
 
 const ROUND: usize = 200;
+/// Holds about 8,000 names.
+const LIST_BYTES: usize = 100_000;
 
 #[derive(Default)]
 struct Walked {
@@ -15,7 +20,7 @@ struct Walked {
 
 /// Walks a tree with so many children per znode at each depth.
 fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Walked {
-    let reply = |read: &Read, budget: &mut DataBudget| {
+    let reply = |read: &Read, after: Option<&str>, budget: &mut DataBudget| {
         let children = shape.get(read.path().depth()).copied().unwrap_or_default();
         let stat = convert::stat(&zookeeper_client::Stat {
             czxid: 1,
@@ -33,7 +38,11 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
         match read {
             Read::Data(path) if budget.admits(stat.data_length) => Reply::Answer(Answer::Data(Some(vec![0; size_of(path)]), stat)),
             Read::Data(_) => Reply::Omitted(stat),
-            Read::Children(_) => Reply::Answer(Answer::Children((0..children).rev().map(|name| name.to_string()).collect())),
+            Read::Children(_) => {
+                let mut selection = after.map_or_else(|| Selection::new("", usize::MAX), |after| Selection::new(after, LIST_BYTES));
+                (0..children).rev().for_each(|name| selection.add(&name.to_string()));
+                Reply::Answer(Answer::Children(selection.finish()))
+            }
         }
     };
     let (mut frontier, mut walked) = (Frontier::at(&ZnodePath::root()), Walked::default());
@@ -43,7 +52,7 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
         let round = under_way.pop_front().unwrap();
         assert!((1..=ROUND).contains(&round.reads.len()));
         let mut budget = DataBudget::default();
-        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, &mut budget)).collect();
+        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, round.lists_after.as_deref(), &mut budget)).collect();
         walked.largest_reply = walked.largest_reply.max(replies.iter().filter_map(Reply::data_bytes).sum());
         frontier.end(round, replies);
         walked.rounds += 1;

@@ -1,0 +1,179 @@
+//! The names of a znode's children, in bounded memory.
+//!
+//! ZooKeeper can only list all children at once, and a parent may have millions. A [`Selection`] sees them one by one and keeps the first that fit.
+
+use std::ops::Range;
+
+/// Sorted names, packed into one buffer. Short names take a third of the memory of as many `String`s.
+#[derive(Clone, Debug, Default)]
+pub struct NameList {
+    bytes: Vec<u8>,
+    spans: Vec<Span>,
+    is_truncated: bool,
+}
+
+/// The place of one name in the buffer.
+#[derive(Clone, Copy, Debug)]
+struct Span {
+    start: u32,
+    end: u32,
+}
+
+impl Span {
+    const fn range(self) -> Range<usize> {
+        self.start as usize..self.end as usize
+    }
+
+    fn of(self, bytes: &[u8]) -> &[u8] {
+        &bytes[self.range()]
+    }
+}
+
+impl NameList {
+    pub const fn len(&self) -> usize {
+        self.spans.len()
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.spans.is_empty()
+    }
+
+    /// Whether the parent has more children, whose names sort after the last one here.
+    pub const fn is_truncated(&self) -> bool {
+        self.is_truncated
+    }
+
+    pub const fn memory_bytes(&self) -> usize {
+        self.bytes.len() + self.spans.len() * size_of::<Span>()
+    }
+
+    pub fn last(&self) -> Option<&str> {
+        self.spans.last().map(|span| self.name(*span))
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &str> {
+        self.range(0..self.len())
+    }
+
+    /// Returns the names at these indexes, as far as there are any.
+    pub fn range(&self, indexes: Range<usize>) -> impl Iterator<Item = &str> {
+        self.spans.iter().take(indexes.end).skip(indexes.start).map(|span| self.name(*span))
+    }
+
+    /// Returns the index of the first name that doesn't meet a condition, like [`slice::partition_point`].
+    pub fn partition_point(&self, is_before: impl Fn(&str) -> bool) -> usize {
+        self.spans.partition_point(|span| is_before(self.name(*span)))
+    }
+
+    fn name(&self, span: Span) -> &str {
+        // Spans hold whole strings, so this never fails.
+        str::from_utf8(span.of(&self.bytes)).unwrap_or_default()
+    }
+
+    fn push(&mut self, name: &str) {
+        let start = self.bytes.len() as u32;
+        self.bytes.extend_from_slice(name.as_bytes());
+        self.spans.push(Span { start, end: self.bytes.len() as u32 });
+    }
+
+    fn sorted(mut self) -> Self {
+        self.spans.sort_unstable_by_key(|span| span.of(&self.bytes));
+        self
+    }
+}
+
+impl<S: AsRef<str>> FromIterator<S> for NameList {
+    fn from_iter<I: IntoIterator<Item = S>>(names: I) -> Self {
+        let mut list = Self::default();
+        names.into_iter().for_each(|name| list.push(name.as_ref()));
+        list.sorted()
+    }
+}
+
+/// Receives the names of a znode's children, in no order.
+pub trait NameSink: Send + 'static {
+    fn add(&mut self, name: &str);
+}
+
+/// Collects the first names after a given one, as many as fit into a number of bytes, and at least one.
+pub struct Selection {
+    after: String,
+    max_bytes: usize,
+    kept: NameList,
+    /// The lowest name that didn't fit.
+    first_dropped: Option<String>,
+}
+
+impl Selection {
+    /// The empty string is before every name.
+    pub fn new(after: &str, max_bytes: usize) -> Self {
+        Self { after: after.to_owned(), max_bytes, kept: NameList::default(), first_dropped: None }
+    }
+
+    pub fn finish(self) -> NameList {
+        NameList { is_truncated: self.first_dropped.is_some(), ..self.kept.sorted() }
+    }
+
+    /// Drops the highest quarter of the names, in place. Dropping that many keeps the cost per name constant.
+    fn shrink(&mut self) {
+        let kept_count = self.kept.len() * 3 / 4;
+        let NameList { bytes, spans, .. } = &mut self.kept;
+        let (_, first_dropped, _) = spans.select_nth_unstable_by_key(kept_count, |span| span.of(bytes));
+        self.first_dropped = Some(String::from_utf8_lossy(first_dropped.of(bytes)).into_owned());
+        spans.truncate(kept_count);
+        spans.sort_unstable_by_key(|span| span.start);
+        let mut start = 0;
+        for span in spans {
+            bytes.copy_within(span.range(), start as usize);
+            *span = Span { start, end: start + (span.end - span.start) };
+            start = span.end;
+        }
+        bytes.truncate(start as usize);
+    }
+}
+
+impl NameSink for Selection {
+    fn add(&mut self, name: &str) {
+        if name <= self.after.as_str() || self.first_dropped.as_deref().is_some_and(|dropped| name >= dropped) {
+            return;
+        }
+        self.kept.push(name);
+        while self.kept.memory_bytes() > self.max_bytes && self.kept.len() > 1 {
+            self.shrink();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use proptest::{
+        collection::hash_set,
+        prelude::*,
+        test_runner::{Config, RngSeed},
+    };
+
+    use super::*;
+
+    proptest! {
+        #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), cases: 64, failure_persistence: None, ..Config::default() })]
+
+        #[test]
+        fn selections_return_every_name_once_and_in_order(names in hash_set("[ab ü名]{1,12}", 0..150), max_bytes in 1_usize..900) {
+            let (mut listed, mut after) = (Vec::new(), String::new());
+            loop {
+                let mut selection = Selection::new(&after, max_bytes);
+                names.iter().for_each(|name| selection.add(name));
+                let list = selection.finish();
+                prop_assert!(list.memory_bytes() <= max_bytes || list.len() == 1);
+                listed.extend(list.iter().map(str::to_owned));
+                if !list.is_truncated() {
+                    break;
+                }
+                after = list.last().unwrap().to_owned();
+            }
+            prop_assert_eq!(listed, Vec::from_iter(BTreeSet::from_iter(names)));
+        }
+    }
+}
