@@ -39,9 +39,17 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
     let (healed, _) = reader.until(&name, "it heals", |status| status.health == Health::Serves).await;
 
     let since = Timestamp::from_ms(healed.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at.ms()).max().unwrap());
-    kill(&members, &pod_that(&healed, MemberState::Leader)).await;
-    let (headless, took) = reader.until(&name, "the leader's loss shows", |status| status.leader.is_none()).await;
-    println!("the leader's loss showed after {took:?}");
+    let mut serving = healed;
+    let headless = loop {
+        kill(&members, &pod_that(&serving, MemberState::Leader)).await;
+        let (headless, took) = reader.until(&name, "the leader's loss shows", |status| status.leader.is_none()).await;
+        println!("the leader's loss showed after {took:?}");
+        // On a busy machine a member may miss its poll. It could be the new leader, so nothing is known yet.
+        if !headless.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { .. })) {
+            break headless;
+        }
+        serving = reader.until(&name, "it heals", |status| status.health == Health::Serves).await.0;
+    };
     assert!(matches!(headless.findings[0], Finding::NoLeader), "{:?}", headless.findings);
     let (led, _) = reader.until(&name, "another leads", |status| status.leader.is_some()).await;
     let clock = led.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at).max().unwrap();

@@ -100,12 +100,14 @@ async fn an_unknown_name_takes_as_long_as_a_wrong_password() {
         door.sign_in(name, "wrong", HERE, "").await;
         asked.elapsed()
     };
-    // Other tests make noise. The shortest times of several rounds come close, unless an unknown name is answered without a comparison.
-    let (mut known, mut unknown) = (Duration::MAX, Duration::MAX);
-    for _ in 0..20 {
-        known = known.min(time("admin").await);
-        unknown = unknown.min(time("nobody").await);
-        if unknown * 2 > known {
+    // Other tests make noise, in both directions. The medians come close, unless an unknown name is answered without a comparison.
+    let (mut known, mut unknown) = (Vec::new(), Vec::new());
+    for round in 0..20 {
+        known.push(time("admin").await);
+        unknown.push(time("nobody").await);
+        known.sort();
+        unknown.sort();
+        if round >= 2 && unknown[round / 2] * 2 > known[round / 2] {
             return;
         }
     }
