@@ -166,3 +166,15 @@ fn a_receiver_hears_what_is_so_once_it_may_and_the_end_of_what_may_have_reached_
     successor.tracker.give_up(whole.since.plus_ms(2 * DAY));
     assert!(successor.tracker.alerts().all(Alert::is_settled));
 }
+
+#[test]
+fn alert_is_due_again_after_a_failed_repeat() {
+    let (mut night, hurt) = (Night::default(), three().down(3).status());
+    assert_eq!(night.told(61, &hurt), "+at_risk");
+    let firing: Vec<Alert> = night.tracker.alerts().cloned().collect();
+    night.tracker.not_repeated("another receiver", &firing);
+    assert_eq!(night.told(1, &hurt), "");
+    night.tracker.not_repeated("pager", &firing);
+    assert_eq!(night.told(1, &hurt), "+at_risk");
+    assert_eq!(night.told(600, &hurt), "");
+}
