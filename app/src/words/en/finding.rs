@@ -312,7 +312,9 @@ fn advice(finding: &Finding) -> &'static str {
         | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
             "the OpenSaola package determines the release. Ask its maintainers for a newer one, or restore a backup into a new ensemble without OpenSaola."
         }
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "upgrade to that release.",
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => {
+            "upgrade to the release that the finding names."
+        }
         Finding::Unprotected => {
             "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart."
         }

@@ -276,7 +276,7 @@ fn advice(finding: &Finding) -> &'static str {
         | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
             "版本由 OpenSaola 软件包决定。请向其维护者索取更新的版本，或把备份恢复到不使用 OpenSaola 的新集群。"
         }
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "升级到该版本。",
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => "升级到问题描述中指出的版本。",
         Finding::Unprotected => "检查 Menagerie 是否有权修改该命名空间中的 ConfigMap 和 StatefulSet；之后它会自行加上保护，无需重启。",
         Finding::RolloutRunning { .. } => "等待发布结束。",
         Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } => "计划一次重启；成员不会自动重启。",
