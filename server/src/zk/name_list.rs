@@ -4,12 +4,34 @@
 
 use std::ops::Range;
 
+/// From this size on, a selection's buffer grows to its limit in one step. Doubling would leave copies behind that take twice the limit.
+const GROW_AT_ONCE_BYTES: usize = 1 << 20;
+
 /// Sorted names, packed into one buffer. Short names take a third of the memory of as many `String`s.
 #[derive(Clone, Debug, Default)]
 pub struct NameList {
     bytes: Vec<u8>,
     spans: Vec<Span>,
-    is_truncated: bool,
+    rest: Option<NameRange>,
+}
+
+/// The names that a listing asks for. The default is all of them.
+#[derive(Clone, Debug, Default)]
+pub struct NameRange {
+    after: String,
+    /// The highest name of the first listing. Later ones leave out what was appended since, such as the newest items of a queue: their
+    /// numbers are above the sequence counter that an export has recorded for the parent by then.
+    last: Option<String>,
+}
+
+impl NameRange {
+    pub fn after(name: &str) -> Self {
+        Self { after: name.to_owned(), last: None }
+    }
+
+    fn contains(&self, name: &str) -> bool {
+        name > self.after.as_str() && self.last.as_deref().is_none_or(|last| name <= last)
+    }
 }
 
 /// The place of one name in the buffer.
@@ -38,17 +60,13 @@ impl NameList {
         self.spans.is_empty()
     }
 
-    /// Whether the parent has more children, whose names sort after the last one here.
-    pub const fn is_truncated(&self) -> bool {
-        self.is_truncated
+    /// Returns the range of the names that didn't fit, if there are any.
+    pub const fn rest(&self) -> Option<&NameRange> {
+        self.rest.as_ref()
     }
 
     pub const fn memory_bytes(&self) -> usize {
         self.bytes.len() + self.spans.len() * size_of::<Span>()
-    }
-
-    pub fn last(&self) -> Option<&str> {
-        self.spans.last().map(|span| self.name(*span))
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &str> {
@@ -95,23 +113,30 @@ pub trait NameSink: Send + 'static {
     fn add(&mut self, name: &str);
 }
 
-/// Collects the first names after a given one, as many as fit into a number of bytes, and at least one.
+/// Collects the first names of a range, as many as fit into a number of bytes, and at least one.
 pub struct Selection {
-    after: String,
+    range: NameRange,
     max_bytes: usize,
     kept: NameList,
     /// The lowest name that didn't fit.
     first_dropped: Option<String>,
+    highest: String,
 }
 
 impl Selection {
-    /// The empty string is before every name.
-    pub fn new(after: &str, max_bytes: usize) -> Self {
-        Self { after: after.to_owned(), max_bytes, kept: NameList::default(), first_dropped: None }
+    pub fn new(range: NameRange, max_bytes: usize) -> Self {
+        Self { range, max_bytes, kept: NameList::default(), first_dropped: None, highest: String::new() }
     }
 
     pub fn finish(self) -> NameList {
-        NameList { is_truncated: self.first_dropped.is_some(), ..self.kept.sorted() }
+        let mut list = self.kept.sorted();
+        if list.bytes.len() < list.bytes.capacity() / 2 {
+            list.bytes.shrink_to_fit();
+        }
+        if let (Some(_), Some(last_kept)) = (self.first_dropped, list.spans.last()) {
+            list.rest = Some(NameRange { after: list.name(*last_kept).to_owned(), last: Some(self.highest) });
+        }
+        list
     }
 
     /// Drops the highest quarter of the names, in place. Dropping that many keeps the cost per name constant.
@@ -134,8 +159,18 @@ impl Selection {
 
 impl NameSink for Selection {
     fn add(&mut self, name: &str) {
-        if name <= self.after.as_str() || self.first_dropped.as_deref().is_some_and(|dropped| name >= dropped) {
+        if !self.range.contains(name) {
             return;
+        }
+        if name > self.highest.as_str() {
+            name.clone_into(&mut self.highest);
+        }
+        if self.first_dropped.as_deref().is_some_and(|dropped| name >= dropped) {
+            return;
+        }
+        let bytes = &mut self.kept.bytes;
+        if bytes.len() >= GROW_AT_ONCE_BYTES && bytes.len() + name.len() > bytes.capacity() {
+            bytes.reserve_exact((self.max_bytes + GROW_AT_ONCE_BYTES).saturating_sub(bytes.len()));
         }
         self.kept.push(name);
         while self.kept.memory_bytes() > self.max_bytes && self.kept.len() > 1 {
@@ -156,22 +191,31 @@ mod tests {
 
     use super::*;
 
+    #[test]
+    fn later_parts_leave_out_names_that_were_appended_since_the_first() {
+        let select = |range: NameRange, names: &[&str], max_bytes| {
+            let mut selection = Selection::new(range, max_bytes);
+            names.iter().for_each(|name| selection.add(name));
+            selection.finish()
+        };
+        let first = select(NameRange::default(), &["n-3", "n-1", "n-2"], 12);
+        let second = select(first.rest().cloned().unwrap(), &["n-4", "n-3", "n-1", "n-2"], 1_000);
+        assert_eq!(Vec::from_iter(first.iter().chain(second.iter())), ["n-1", "n-2", "n-3"]);
+    }
+
     proptest! {
         #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), cases: 64, failure_persistence: None, ..Config::default() })]
 
         #[test]
         fn selections_return_every_name_once_and_in_order(names in hash_set("[ab ü名]{1,12}", 0..150), max_bytes in 1_usize..900) {
-            let (mut listed, mut after) = (Vec::new(), String::new());
-            loop {
-                let mut selection = Selection::new(&after, max_bytes);
+            let (mut listed, mut rest) = (Vec::new(), Some(NameRange::default()));
+            while let Some(range) = rest {
+                let mut selection = Selection::new(range, max_bytes);
                 names.iter().for_each(|name| selection.add(name));
                 let list = selection.finish();
                 prop_assert!(list.memory_bytes() <= max_bytes || list.len() == 1);
                 listed.extend(list.iter().map(str::to_owned));
-                if !list.is_truncated() {
-                    break;
-                }
-                after = list.last().unwrap().to_owned();
+                rest = list.rest().cloned();
             }
             prop_assert_eq!(listed, Vec::from_iter(BTreeSet::from_iter(names)));
         }

@@ -3,7 +3,7 @@
 //! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null. In a reply with null data,
 //!   the stat gets the length -1.
 //! - **A limit on replies.** Nobody knows the sizes of znodes before a multi-read, and the library would hold a reply of any size twice. Data beyond
-//!   a [`DataBudget`] is left out, while the stat keeps its length.
+//!   a [`DataBudget`] is left out, while the stat keeps its length. Names of children beyond it become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
 
 mod listing;
@@ -64,6 +64,11 @@ pub const fn is_omitted(data: &[u8], stat: &Stat) -> bool {
     data.is_empty() && stat.data_length > 0
 }
 
+/// Whether names were left out of this list of children.
+pub fn has_omitted_names(names: &[String]) -> bool {
+    names.iter().any(String::is_empty)
+}
+
 /// Decides which data one reply carries. The first always fits, so a reader that asks again makes progress.
 #[derive(Default)]
 pub struct DataBudget {
@@ -107,9 +112,9 @@ impl Relay {
 
 /// A request whose reply the relay changes.
 enum PendingRead {
-    Data,
-    Multi,
-    Children(OnName),
+    /// One with this operation code, whose reply must fit a [`DataBudget`].
+    Limited(i32),
+    Listing(OnName),
 }
 
 /// The unanswered ones, by xid.
@@ -146,9 +151,8 @@ async fn forward_requests(
         let mut request = vec![0; length];
         from.read_exact(&mut request).await?;
         let read = match int_at(&request, 4).filter(|_| has_header) {
-            Some(GET_DATA) => Some(PendingRead::Data),
-            Some(MULTI_READ) => Some(PendingRead::Multi),
-            Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Children),
+            Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
+            Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
             _ => None,
         };
         if let (Some(xid), Some(read)) = (int_at(&request, 0), read) {
@@ -175,21 +179,24 @@ async fn forward_replies(
         let xid = from.read_i32().await?;
         let body = (&mut from).take(u64::from(length.saturating_sub(4)));
         let read = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
-        let may_shrink = match read {
-            Some(PendingRead::Multi) => length as usize > MAX_REPLY_DATA_BYTES,
-            Some(PendingRead::Children(_)) => true,
-            Some(PendingRead::Data) | None => false,
-        };
-        if may_shrink {
-            // The length comes first, and is known only at the end.
-            let mut shortened = xid.to_be_bytes().to_vec();
-            Frame { from: body, to: &mut shortened }.pass_reply(read).await?;
-            to.write_u32(shortened.len() as u32).await?;
-            to.write_all(&shortened).await?;
-        } else {
-            to.write_u32(length).await?;
-            to.write_i32(xid).await?;
-            Frame { from: body, to: &mut to }.pass_reply(read).await?;
+        match read {
+            Some(PendingRead::Listing(on_name)) => listing::pass_reply(xid, body, &mut to, on_name).await?,
+            Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
+                // The length comes first, and is known only at the end.
+                let mut shortened = xid.to_be_bytes().to_vec();
+                Frame { from: body, to: &mut shortened }.pass_limited(operation).await?;
+                to.write_u32(shortened.len() as u32).await?;
+                to.write_all(&shortened).await?;
+            }
+            read => {
+                to.write_u32(length).await?;
+                to.write_i32(xid).await?;
+                let mut frame = Frame { from: body, to: &mut to };
+                match read {
+                    Some(PendingRead::Limited(operation)) => frame.pass_limited(operation).await?,
+                    _ => frame.pass(u64::MAX).await?,
+                }
+            }
         }
         if !has_whole_frame(from.buffer()) {
             to.flush().await?;
@@ -204,42 +211,52 @@ struct Frame<R, W> {
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    async fn pass_reply(&mut self, read: Option<PendingRead>) -> io::Result<()> {
-        if let Some(read) = read {
-            let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
-            match read {
-                // An error has no body.
-                _ if int_at(&header, 8) != Some(0) => {}
-                PendingRead::Data => self.pass_data_and_stat(&mut DataBudget::default()).await?,
-                PendingRead::Multi => self.pass_results().await?,
-                PendingRead::Children(mut on_name) => {
-                    listing::read_names(&mut self.from, &mut on_name).await?;
-                    self.to.write_i32(0).await?;
-                }
-            }
+    /// Passes the reply to a read, as far as it fits a [`DataBudget`]. One below that size keeps its length.
+    async fn pass_limited(&mut self, operation: i32) -> io::Result<()> {
+        let mut budget = DataBudget::default();
+        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
+        match operation {
+            // An error has no body.
+            _ if int_at(&header, 8) != Some(0) => {}
+            GET_DATA => self.pass_data_and_stat(&mut budget).await?,
+            GET_CHILDREN => self.pass_names(&mut budget).await?,
+            _ => self.pass_results(&mut budget).await?,
         }
         self.pass(u64::MAX).await
     }
 
-    async fn pass_results(&mut self) -> io::Result<()> {
-        let mut budget = DataBudget::default();
+    async fn pass_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
         loop {
             let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
             match int_at(&header, 0) {
                 _ if header[4] != 0 => return Ok(()),
-                Some(GET_DATA) => self.pass_data_and_stat(&mut budget).await?,
-                Some(GET_CHILDREN) => {
-                    for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
-                        self.pass_buffer().await?;
-                    }
-                }
+                Some(GET_DATA) => self.pass_data_and_stat(budget).await?,
+                Some(GET_CHILDREN) => self.pass_names(budget).await?,
                 Some(ERROR) => drop(self.pass_array::<4>().await?),
                 _ => return Err(io::ErrorKind::InvalidData.into()),
             }
         }
     }
 
+    async fn pass_names(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
+            self.pass_buffer(budget).await?;
+        }
+        Ok(())
+    }
+
     async fn pass_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        let length = self.pass_buffer(budget).await?;
+        let mut stat = [0; STAT_BYTES];
+        self.from.read_exact(&mut stat).await?;
+        if length == NULL {
+            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
+        }
+        self.to.write_all(&stat).await
+    }
+
+    /// Passes a length and that many bytes, or an empty buffer if they don't fit. Returns the real length.
+    async fn pass_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
         let length = self.from.read_i32().await?;
         let bytes = u64::try_from(length).unwrap_or(0);
         if budget.admits(length) {
@@ -249,18 +266,7 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
             self.to.write_i32(0).await?;
             copy_buf(&mut (&mut self.from).take(bytes), &mut sink()).await?;
         }
-        let mut stat = [0; STAT_BYTES];
-        self.from.read_exact(&mut stat).await?;
-        if length == NULL {
-            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
-        }
-        self.to.write_all(&stat).await
-    }
-
-    /// Passes a length and that many bytes.
-    async fn pass_buffer(&mut self) -> io::Result<()> {
-        let length = i32::from_be_bytes(self.pass_array().await?);
-        self.pass(u64::try_from(length).unwrap_or(0)).await
+        Ok(length)
     }
 
     async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
@@ -297,7 +303,7 @@ fn has_whole_frame(buffered: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::zk::name_list::Selection;
+    use crate::zk::name_list::{NameRange, Selection};
 
     fn ints(values: &[i32]) -> Vec<u8> {
         values.iter().flat_map(|value| value.to_be_bytes()).collect()
@@ -328,7 +334,7 @@ mod tests {
         let sent = reply(&["名字", "b ", "a"]);
         for capacity in 1..=sent.len() {
             let (listings, pending) = (Listings::default(), PendingReads::default());
-            let ticket = listings.register("/queue", Selection::new("", 1_000));
+            let ticket = listings.register("/queue", Selection::new(NameRange::default(), 1_000));
             let (mut to_server, mut to_client) = (Vec::new(), Vec::new());
             let requests = [frame(&[b"handshake"]), request(&ticket.path)].concat();
             forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
@@ -355,7 +361,7 @@ mod tests {
         };
         for (lengths, kept) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
             let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Multi)])));
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
             forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
             let expected: Vec<_> = kept.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
@@ -379,7 +385,7 @@ mod tests {
         };
         let sent = reply(0);
         for capacity in 1..=sent.len() {
-            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Multi)])));
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
             forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
             assert_eq!(received, reply(NULL), "{capacity}");
         }

@@ -20,7 +20,7 @@ use tokio::time::timeout;
 use zookeeper_client::Error;
 
 use super::{
-    name_list::{NameList, NameSink, Selection},
+    name_list::{NameList, NameRange, NameSink, Selection},
     relay,
     session::Session,
 };
@@ -86,9 +86,9 @@ impl Session {
         Ok(stats)
     }
 
-    /// Returns the names of a znode's children that sort after a given one, as many as fit into [`MAX_LIST_BYTES`].
-    pub async fn names_after(&self, path: &ZnodePath, after: &str) -> Result<NameList, ReadError> {
-        Ok(self.list_into(path, Selection::new(after, MAX_LIST_BYTES)).await?.0.finish())
+    /// Returns the names of a znode's children in a range, as many as fit into 8 MiB.
+    pub async fn names(&self, path: &ZnodePath, range: NameRange) -> Result<NameList, ReadError> {
+        Ok(self.list_into(path, Selection::new(range, MAX_LIST_BYTES)).await?.0.finish())
     }
 
     /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use app::model::{EnsembleName, znode::ZnodePath};
 use server::zk::{
     Browsing,
+    name_list::NameRange,
     session::{KnownAs, Session},
     znodes::{ReadError, Step, Told, Walk},
 };
@@ -82,7 +83,7 @@ async fn what_the_acl_refuses_is_refused_and_digests_stay_masked() {
 
     let session = reader(&Browsing::default(), members).await;
     assert!(matches!(session.data(&path("/secret")).await, Err(ReadError::NoAuth)));
-    assert!(matches!(session.names_after(&path("/secret"), "").await, Err(ReadError::NoAuth)));
+    assert!(matches!(session.names(&path("/secret"), NameRange::default()).await, Err(ReadError::NoAuth)));
     let told = session.stats(&[path("/secret"), path("/shown"), path("/nowhere")]).await.unwrap();
     assert!(matches!(told[..], [Told::Denied, Told::Stat(_), Told::Gone]), "{told:?}");
     let listed = session.children(&ZnodePath::root(), &["secret".into(), "shown".into()]).await.unwrap();
@@ -184,4 +185,19 @@ async fn a_walk_meets_every_znode_once_in_order_also_in_pieces_and_from_old_serv
     let old = opened(&browsing, &EnsembleName::new("test", "it", "old"), old).await;
     assert_eq!(walked(&old, &root, usize::MAX).await, paths);
     assert_eq!((new.count(&root).await, old.count(&root).await), (Some(401), None));
+}
+
+#[tokio::test]
+async fn resumed_walk_names_an_ancestor_that_became_unreadable() {
+    let members = Members::shared().await;
+    let client = writer(members).await;
+    for znode in ["/resumed/a/b", "/resumed/a/c", "/resumed/d"] {
+        client.mkdir(znode, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    }
+    client.set_acl("/resumed/a", &[Acl::new(Permission::ADMIN, AuthId::anyone())], None).await.unwrap();
+    let session = reader(&Browsing::default(), members).await;
+    session.catch_up().await.unwrap();
+    let mut walk = Walk::after(&session, &path("/resumed"), &path("/resumed/a/b")).await.unwrap();
+    assert_eq!(walk.denied_ancestor, Some(path("/resumed/a")));
+    assert_eq!(walk.next(&session).await.unwrap().unwrap().path(), &path("/resumed/d"));
 }

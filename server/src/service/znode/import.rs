@@ -23,6 +23,7 @@ use crate::{
     error::Result,
     service::{Services, operation::checked},
     zk::{
+        name_list::NameRange,
         session::Session,
         znodes::{Answer, Counter, ReadError, Write},
     },
@@ -63,7 +64,7 @@ impl Services {
         self.status_of(name)?;
         let session = self.session_of(cx, name, &root).await?;
         // The first part of a long list is enough: only a few names are not those of clients.
-        let names = session.names_after(&root, "").await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
+        let names = session.names(&root, NameRange::default()).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
         Ok(!names.iter().any(|child| is_of_clients(&root.child(child))))
     }
 

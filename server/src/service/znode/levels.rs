@@ -38,7 +38,7 @@ pub async fn read(
             return Ok(closed(path, stat.num_children.unsigned_abs()));
         }
         let names = match services.browsing.names.get(name, session, path, stat).await {
-            Ok(names) if !names.sorted.is_truncated() => names,
+            Ok(names) if names.sorted.rest().is_none() => names,
             Ok(_) | Err(ReadError::NoAuth) => return Ok(closed(path, stat.num_children.unsigned_abs())),
             Err(error) => return Err(error),
         };

@@ -1,7 +1,7 @@
 //! Lists of children that go past the client library, which would hold each list three times.
 //!
 //! The caller asks the library for the children of a random path, its [`Ticket`]. The relay sends the real path instead, hands the names of the reply
-//! to the caller's [`NameSink`] as they arrive, and gives the library an empty list with the real stat.
+//! to the caller's [`NameSink`] as they arrive, and gives the library the real stat.
 
 use std::{
     collections::HashMap,
@@ -9,9 +9,9 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt};
+use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 
-use super::{MAX_REQUEST_BYTES, int_at};
+use super::{BUFFER_BYTES, MAX_REQUEST_BYTES, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
 use crate::zk::name_list::NameSink;
 
 /// Passes a name on to a sink.
@@ -66,28 +66,63 @@ impl<S> Drop for Ticket<'_, S> {
     }
 }
 
-/// Reads a jute vector of strings.
-pub async fn read_names(from: &mut (impl AsyncBufRead + Unpin), on_name: &mut OnName) -> io::Result<()> {
-    let mut left = from.read_i32().await?;
-    while left > 0 {
-        let buffered = from.fill_buf().await?;
-        let mut rest = buffered;
-        while left > 0
-            && let Some((length, tail)) = rest.split_first_chunk()
-            && let Some((name, tail)) = tail.split_at_checked(u32::from_be_bytes(*length) as usize)
-        {
-            on_name(str::from_utf8(name).map_err(io::Error::other)?);
-            rest = tail;
-            left -= 1;
-        }
-        let consumed = buffered.len() - rest.len();
-        from.consume(consumed);
-        if left > 0 {
-            on_name(&read_string(from).await?);
-            left -= 1;
+/// Passes the reply to a ticket, of which `from` has everything after the xid.
+///
+/// The library gives up a connection that stays silent. So in place of the names it gets an empty one for each buffer that has arrived.
+pub async fn pass_reply(
+    xid: i32,
+    mut from: Take<impl AsyncBufRead + Unpin>,
+    to: &mut (impl AsyncWrite + Unpin),
+    mut on_name: OnName,
+) -> io::Result<()> {
+    let mut header = [0; REPLY_HEADER_BYTES - 4];
+    from.read_exact(&mut header).await?;
+    let is_error = from.limit() == 0;
+    let buffers_left = |from: &Take<_>| from.limit() as usize / BUFFER_BYTES;
+    let mut fillers = buffers_left(&from);
+    let body_bytes = if is_error { 0 } else { 4 + 4 * fillers + STAT_BYTES };
+    to.write_u32((REPLY_HEADER_BYTES + body_bytes) as u32).await?;
+    to.write_i32(xid).await?;
+    to.write_all(&header).await?;
+    if is_error {
+        return Ok(());
+    }
+    to.write_u32(fillers as u32).await?;
+    let mut names_left = from.read_i32().await?;
+    while names_left > 0 {
+        names_left -= read_some_names(&mut from, names_left, &mut on_name).await?;
+        while fillers > buffers_left(&from) {
+            fillers -= 1;
+            to.write_i32(0).await?;
+            to.flush().await?;
         }
     }
-    Ok(())
+    if from.limit() != STAT_BYTES as u64 {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    let mut stat = [0; STAT_BYTES];
+    from.read_exact(&mut stat).await?;
+    to.write_all(&stat).await
+}
+
+/// Reads the names that are buffered, at least one and at most `max`, and returns their number.
+async fn read_some_names(from: &mut (impl AsyncBufRead + Unpin), max: i32, on_name: &mut OnName) -> io::Result<i32> {
+    let buffered = from.fill_buf().await?;
+    let (mut rest, mut count) = (buffered, 0);
+    while count < max
+        && let Some((length, tail)) = rest.split_first_chunk()
+        && let Some((name, tail)) = tail.split_at_checked(u32::from_be_bytes(*length) as usize)
+    {
+        on_name(str::from_utf8(name).map_err(io::Error::other)?);
+        rest = tail;
+        count += 1;
+    }
+    let consumed = buffered.len() - rest.len();
+    from.consume(consumed);
+    if count == 0 {
+        on_name(&read_string(from).await?);
+    }
+    Ok(count.max(1))
 }
 
 /// Reads a string that may continue beyond the buffer.

@@ -7,7 +7,7 @@ use moka::future::Cache;
 
 use super::{ReadError, Session, Stat};
 use crate::zk::{
-    name_list::{NameList, Selection},
+    name_list::{NameList, NameRange, Selection},
     session::KnownAs,
 };
 
@@ -57,7 +57,7 @@ impl NamesCache {
         if let Some(names) = self.lists.get(&key).await.filter(|names| names.hold(stat)) {
             return Ok(names);
         }
-        let (selection, stat) = session.list_into(path, Selection::new("", MAX_LIST_BYTES)).await?;
+        let (selection, stat) = session.list_into(path, Selection::new(NameRange::default(), MAX_LIST_BYTES)).await?;
         let names = Arc::new(Names { sorted: selection.finish(), pzxid: stat.pzxid, czxid: stat.czxid });
         self.lists.insert(key, names.clone()).await;
         Ok(names)

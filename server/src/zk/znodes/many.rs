@@ -12,7 +12,7 @@ use zookeeper_client::{Error, MultiReadResult};
 
 use super::{ReadError, convert, meaning};
 use crate::zk::{
-    name_list::NameList,
+    name_list::{NameList, NameRange},
     relay::{self, DataBudget},
     session::Session,
 };
@@ -47,6 +47,8 @@ pub enum Reply {
     Answer(Answer),
     /// The data didn't fit into the reply, and must be read again.
     Omitted(Stat),
+    /// The same for the names of children.
+    OmittedNames,
 }
 
 impl Reply {
@@ -54,7 +56,7 @@ impl Reply {
     pub const fn data_bytes(&self) -> Option<usize> {
         match self {
             Self::Answer(Answer::Data(_, stat)) | Self::Omitted(stat) => Some(stat.data_length.unsigned_abs() as usize),
-            Self::Answer(_) => None,
+            Self::Answer(_) | Self::OmittedNames => None,
         }
     }
 }
@@ -79,7 +81,7 @@ impl Session {
             for (path, reply) in paths.iter().zip(self.read_many(&reads, UNSIZED).await?) {
                 let answer = match reply {
                     Reply::Answer(answer) => answer,
-                    Reply::Omitted(_) => self.read_alone(path).await?,
+                    Reply::Omitted(_) | Reply::OmittedNames => self.read_alone(path).await?,
                 };
                 seen.push(look(seen.len(), answer)?);
             }
@@ -94,9 +96,9 @@ impl Session {
         }
     }
 
-    /// Lists a parent that may have more children than fit into memory, from a name on.
-    pub(super) async fn read_children_after(&self, parent: &ZnodePath, after: &str) -> Result<Reply, ReadError> {
-        let answer = match self.names_after(parent, after).await {
+    /// Lists a parent that may have more children than fit into memory.
+    pub(super) async fn read_names(&self, parent: &ZnodePath, range: NameRange) -> Result<Reply, ReadError> {
+        let answer = match self.names(parent, range).await {
             Ok(names) => Answer::Children(names),
             Err(ReadError::NoAuth) => Answer::Denied,
             Err(ReadError::NoNode) => Answer::Gone,
@@ -164,6 +166,7 @@ fn reply(result: MultiReadResult) -> Result<Reply, ReadError> {
     let answer = match result {
         MultiReadResult::Data { data, stat } if relay::is_omitted(&data, &stat) => return Ok(Reply::Omitted(convert::stat(&stat))),
         MultiReadResult::Data { data, stat } => Answer::Data(relay::from_wire(data, &stat), convert::stat(&stat)),
+        MultiReadResult::Children { children } if relay::has_omitted_names(&children) => return Ok(Reply::OmittedNames),
         MultiReadResult::Children { children } => Answer::Children(NameList::from_iter(children)),
         MultiReadResult::Error { err: Error::NoAuth } => Answer::Denied,
         MultiReadResult::Error { err: Error::NoNode } => Answer::Gone,

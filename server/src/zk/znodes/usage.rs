@@ -69,24 +69,30 @@ impl Measuring<'_> {
 
     /// Lists parents in one request, and samples at most `each` children of each.
     async fn list(&mut self, parents: &[Parent], each: usize) -> Result<Vec<Sampler>, ReadError> {
-        let mut samplers = Vec::new();
-        if let [(parent, _)] = parents {
+        let replies = match parents {
             // It may have millions.
-            match self.session.list_into(&parent.path, Sampler::new(parent, each)).await {
-                Ok((sampler, _)) => samplers.push(sampler),
-                Err(ReadError::NoAuth) => self.tally.is_partial = true,
-                Err(ReadError::NoNode) => {}
-                Err(error) => return Err(error),
+            [_] => vec![Reply::OmittedNames],
+            _ => {
+                let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
+                self.session.read_many(&reads, AT_ONCE).await?
             }
-            return Ok(samplers);
-        }
-        let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
-        for ((parent, _), reply) in parents.iter().zip(self.session.read_many(&reads, AT_ONCE).await?) {
-            self.tally.is_partial |= matches!(reply, Reply::Answer(Answer::Denied));
-            if let Reply::Answer(Answer::Children(names)) = reply {
-                let mut sampler = Sampler::new(parent, each);
-                names.iter().for_each(|name| sampler.add(name));
-                samplers.push(sampler);
+        };
+        let mut samplers = Vec::new();
+        for ((parent, _), reply) in parents.iter().zip(replies) {
+            let mut sampler = Sampler::new(parent, each);
+            match reply {
+                Reply::Answer(Answer::Children(names)) => {
+                    names.iter().for_each(|name| sampler.add(name));
+                    samplers.push(sampler);
+                }
+                Reply::OmittedNames => match self.session.list_into(&parent.path, sampler).await {
+                    Ok((sampler, _)) => samplers.push(sampler),
+                    Err(ReadError::NoAuth) => self.tally.is_partial = true,
+                    Err(ReadError::NoNode) => {}
+                    Err(error) => return Err(error),
+                },
+                Reply::Answer(Answer::Denied) => self.tally.is_partial = true,
+                Reply::Answer(Answer::Gone | Answer::Data(..)) | Reply::Omitted(_) => {}
             }
         }
         Ok(samplers)

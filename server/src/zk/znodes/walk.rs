@@ -13,7 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use self::frontier::{Frontier, Round};
 use super::{ReadError, many::Reply};
-use crate::zk::session::Session;
+use crate::zk::{name_list::NameRange, session::Session};
 
 /// Rounds under way, and requests in each; a busy ensemble gets one of one.
 const ROUNDS: usize = 3;
@@ -69,6 +69,8 @@ pub struct Walk {
     rest: Option<Rounds>,
     /// Whether the ensemble was busy, and was given time.
     pub slowed: bool,
+    /// An ancestor of the path that the walk resumed after, if its ACL hides the remaining children. It has no step.
+    pub denied_ancestor: Option<ZnodePath>,
 }
 
 type Answered = Result<(Round, Vec<Reply>), ReadError>;
@@ -99,20 +101,22 @@ impl Walk {
     /// After a path at or below the znode where it began.
     pub async fn after(session: &Session, root: &ZnodePath, last: &ZnodePath) -> Result<Self, ReadError> {
         let mut frontier = Frontier::default();
+        let mut denied_ancestor = None;
         let ancestry = last.ancestry();
         for (path, next) in ancestry.iter().zip(ancestry.iter().skip(1).map(Some).chain([None])).filter(|(path, _)| root.holds(path)) {
-            match session.names_after(path, next.map_or("", ZnodePath::name)).await {
+            match session.names(path, next.map_or_else(NameRange::default, |next| NameRange::after(next.name()))).await {
                 Ok(names) => frontier.put_first(path.clone(), names),
+                Err(ReadError::NoAuth) if next.is_some() => denied_ancestor = Some(path.clone()),
                 Err(ReadError::NoNode | ReadError::NoAuth) => {}
                 Err(error) => return Err(error),
             }
         }
-        Ok(Self::of(frontier))
+        Ok(Self { denied_ancestor, ..Self::of(frontier) })
     }
 
     fn of(frontier: Frontier) -> Self {
         let rest = Some(Rounds { frontier, under_way: VecDeque::new(), each: FIRST, calm_until: None });
-        Self { ready: vec::IntoIter::default(), rest, slowed: false }
+        Self { ready: vec::IntoIter::default(), rest, slowed: false, denied_ancestor: None }
     }
 
     /// The next znode; nothing at the end.
@@ -154,8 +158,8 @@ impl Rounds {
                 return;
             }
             let read = async move {
-                let replies = match &round.lists_after {
-                    Some(after) => vec![session.read_children_after(round.reads[0].path(), after).await?],
+                let replies = match round.names.clone() {
+                    Some(range) => vec![session.read_names(round.reads[0].path(), range).await?],
                     None => session.read_many(&round.reads, each).await?,
                 };
                 Ok((round, replies))

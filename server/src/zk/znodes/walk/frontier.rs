@@ -9,7 +9,10 @@ use super::{
     super::many::{Answer, Read, Reply},
     Found, Step,
 };
-use crate::zk::{name_list::NameList, relay::MAX_REPLY_DATA_BYTES};
+use crate::zk::{
+    name_list::{NameList, NameRange},
+    relay::MAX_REPLY_DATA_BYTES,
+};
 
 /// So many names in a list count as one read.
 const NAMES_A_READ: usize = 16;
@@ -41,8 +44,8 @@ enum Slot {
     AskedAgain(u64),
     /// The children of a znode, of which only the number is known.
     Unlisted(ZnodePath, usize),
-    /// The same for a parent with very many, from a name on. They are listed in parts.
-    UnlistedAfter(ZnodePath, String),
+    /// The same for a parent with very many, or with very long names. They are listed in parts.
+    UnlistedRange(ZnodePath, NameRange),
     /// Children of which only the names are known, from the index `next` on; never none.
     Unread { parent: ZnodePath, names: NameList, next: usize, size: ChildSize },
 }
@@ -69,8 +72,8 @@ impl Slot {
 /// Reads that are sent together.
 pub struct Round {
     pub reads: Vec<Read>,
-    /// Set if the only read lists a parent with very many children: the name after which to go on.
-    pub lists_after: Option<String>,
+    /// Set if the only read lists a parent with very many children: the names to ask for.
+    pub names: Option<NameRange>,
     number: u64,
 }
 
@@ -84,9 +87,11 @@ impl Frontier {
 
     /// Puts children before everything else.
     pub fn put_first(&mut self, parent: ZnodePath, names: NameList) {
-        let Some(last) = names.last() else { return };
-        if names.is_truncated() {
-            self.slots.push_front(Slot::UnlistedAfter(parent.clone(), last.to_owned()));
+        if names.is_empty() {
+            return;
+        }
+        if let Some(rest) = names.rest() {
+            self.slots.push_front(Slot::UnlistedRange(parent.clone(), rest.clone()));
         }
         let size = if names.len() > WIDE { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
         self.slots.push_front(Slot::Unread { parent, names, next: 0, size });
@@ -143,9 +148,9 @@ impl Frontier {
                     reads.push(Read::Data(path.clone()));
                     *slot = Slot::AskedAgain(round);
                 }
-                Slot::UnlistedAfter(..) if index > 0 => break,
-                Slot::UnlistedAfter(path, after) => {
-                    let listing = Round { reads: vec![Read::Children(path.clone())], lists_after: Some(mem::take(after)), number: round };
+                Slot::UnlistedRange(..) if index > 0 => break,
+                Slot::UnlistedRange(path, range) => {
+                    let listing = Round { reads: vec![Read::Children(path.clone())], names: Some(mem::take(range)), number: round };
                     *slot = Slot::Asked { round, reads: 1 };
                     return listing;
                 }
@@ -173,7 +178,7 @@ impl Frontier {
             }
             index += 1;
         }
-        Round { reads, lists_after: None, number: round }
+        Round { reads, names: None, number: round }
     }
 
     /// Puts a reply in the place of each read.
@@ -210,7 +215,7 @@ impl Frontier {
         {
             self.slots.push_front(match stat.num_children.unsigned_abs() as usize {
                 children @ ..=LISTED_ALONE => Slot::Unlisted(path.clone(), children),
-                _ => Slot::UnlistedAfter(path.clone(), String::new()),
+                _ => Slot::UnlistedRange(path.clone(), NameRange::default()),
             });
         }
     }
@@ -218,6 +223,7 @@ impl Frontier {
     fn learn(&mut self, path: ZnodePath, reply: Reply) {
         match reply {
             Reply::Omitted(stat) => self.slots.push_front(Slot::WithoutData(path, stat.data_length.unsigned_abs() as usize)),
+            Reply::OmittedNames => self.slots.push_front(Slot::UnlistedRange(path, NameRange::default())),
             Reply::Answer(Answer::Data(data, stat)) => self.slots.push_front(Slot::Known(Step::Found(Found { path, stat, data }))),
             Reply::Answer(Answer::Children(names)) => self.put_first(path, names),
             Reply::Answer(Answer::Denied) => self.slots.push_front(Slot::Known(Step::Denied(path))),

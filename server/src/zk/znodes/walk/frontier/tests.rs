@@ -20,7 +20,7 @@ struct Walked {
 
 /// Walks a tree with so many children per znode at each depth.
 fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Walked {
-    let reply = |read: &Read, after: Option<&str>, budget: &mut DataBudget| {
+    let reply = |read: &Read, range: Option<NameRange>, budget: &mut DataBudget| {
         let children = shape.get(read.path().depth()).copied().unwrap_or_default();
         let stat = convert::stat(&zookeeper_client::Stat {
             czxid: 1,
@@ -39,7 +39,8 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
             Read::Data(path) if budget.admits(stat.data_length) => Reply::Answer(Answer::Data(Some(vec![0; size_of(path)]), stat)),
             Read::Data(_) => Reply::Omitted(stat),
             Read::Children(_) => {
-                let mut selection = after.map_or_else(|| Selection::new("", usize::MAX), |after| Selection::new(after, LIST_BYTES));
+                let max_bytes = if range.is_some() { LIST_BYTES } else { usize::MAX };
+                let mut selection = Selection::new(range.unwrap_or_default(), max_bytes);
                 (0..children).rev().for_each(|name| selection.add(&name.to_string()));
                 Reply::Answer(Answer::Children(selection.finish()))
             }
@@ -52,7 +53,7 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
         let round = under_way.pop_front().unwrap();
         assert!((1..=ROUND).contains(&round.reads.len()));
         let mut budget = DataBudget::default();
-        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, round.lists_after.as_deref(), &mut budget)).collect();
+        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, round.names.clone(), &mut budget)).collect();
         walked.largest_reply = walked.largest_reply.max(replies.iter().filter_map(Reply::data_bytes).sum());
         frontier.end(round, replies);
         walked.rounds += 1;
