@@ -124,14 +124,22 @@ pub struct Piece {
 /// The next piece. Digests are told where that is said.
 pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> Result<Piece, Trouble> {
     let (mut found, mut bytes, mut piece) = (Vec::new(), 0, Piece::default());
+    piece.denied.extend(walk.denied_ancestor.take());
     while let Some(step) = walk.next(session).await? {
         match step {
             Step::Denied(path) if is_kept_from(ZnodeDeed::Write, &path) => {}
-            Step::Denied(path) => piece.denied.push(path),
+            Step::Denied(path) => {
+                bytes += path.as_str().len();
+                piece.denied.push(path.clone());
+                if piece.denied.len() >= MOST || bytes >= MOST_BYTES {
+                    piece.next = Some(path);
+                    break;
+                }
+            }
             Step::Found(one) if one.stat.is_ephemeral() || is_kept_from(ZnodeDeed::Write, &one.path) => {}
             Step::Found(one) => {
                 let path = one.path.clone();
-                bytes += one.bytes().len();
+                bytes += path.as_str().len() + one.bytes().len();
                 // A piece rather ends at a leaf: by then the children of all its parents have been listed.
                 let slack = if one.stat.num_children > 0 { 8 } else { 1 };
                 found.push(one);
