@@ -61,7 +61,8 @@ pub async fn batch(session: &Session, parent: &ZnodePath, limit: u32, newest: Op
             cleared.skipped += 1;
             continue;
         }
-        let is_full = cleared.deleted == u64::from(limit) || writes.len() + branch.deletes.len() > MOST || path_bytes >= MAX_PATH_BYTES;
+        let is_too_large = writes.len() + branch.deletes.len() > MOST || path_bytes + branch.path_bytes > MAX_PATH_BYTES;
+        let is_full = cleared.deleted == u64::from(limit) || (is_too_large && !writes.is_empty());
         if is_full {
             cleared.remaining = children.saturating_sub(cleared.deleted + cleared.skipped).max(1);
             break;

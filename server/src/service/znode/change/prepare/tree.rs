@@ -20,7 +20,7 @@ pub const MAX_PATH_BYTES: usize = 16 << 20;
 
 /// Everything at and below a znode, parents first, without data.
 pub async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
-    read(session, path, most, false).await
+    read(session, path, most, None).await
 }
 
 /// The same with data, for a copy.
@@ -28,11 +28,12 @@ pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath) -> Resu
     if from.holds(to) {
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
     }
-    read(session, from, MOST_COPIED, true).await
+    read(session, from, MOST_COPIED, Some(to)).await
 }
 
-/// Stops as soon as a limit is exceeded.
-async fn read(session: &Session, path: &ZnodePath, most: usize, keeps_data: bool) -> Result<Vec<Found>, Trouble> {
+/// Stops as soon as a limit is exceeded. Data is kept only for a copy.
+async fn read(session: &Session, path: &ZnodePath, most: usize, copy_to: Option<&ZnodePath>) -> Result<Vec<Found>, Trouble> {
+    let keeps_data = copy_to.is_some();
     let most_bytes = if keeps_data { MOST_BYTES } else { MAX_PATH_BYTES };
     let (mut walk, mut found, mut bytes) = (Walk::from(path), Vec::new(), 0);
     while let Some(step) = walk.next(session).await? {
@@ -42,6 +43,8 @@ async fn read(session: &Session, path: &ZnodePath, most: usize, keeps_data: bool
             Step::Denied(path) => return Err(Trouble::Denied(path)),
         };
         bytes += one.path.as_str().len() + one.bytes().len();
+        // A move also holds the path of the copy, and that of the delete.
+        bytes += copy_to.map_or(0, |to| to.as_str().len() + 2 * one.path.as_str().len());
         if found.len() + 1 + one.stat.num_children.unsigned_abs() as usize > most {
             return Err(Trouble::blocked(path, ZnodeObstacle::TooMany { most: most as u64 }));
         }
