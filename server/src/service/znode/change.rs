@@ -97,7 +97,7 @@ impl Services {
         }
         if confirmed.refuses_lockout
             && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })
-            && let Some(Write::Acl { acl, .. } | Write::Create { acl, .. }) = prepared.writes.first()
+            && let Some(acl) = prepared.writes.first().and_then(Write::acl)
             && self.locks_out(name, &session, acl)
         {
             return Err(blocked(change.path(), ZnodeObstacle::LocksOut));

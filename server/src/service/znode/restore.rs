@@ -133,7 +133,7 @@ impl<'a> RestoreTarget<'a> {
         let asked: Vec<_> = records.iter().map(|record| admits_login(&session, &record.path)).collect();
         let is_open = answers(asked).await.map_err(|error| self.failed(error))?;
         let open = records.into_iter().zip(is_open).filter(|(_, is_open)| *is_open);
-        let writes = open.map(|(Record { path, acl, .. }, _)| Write::Acl { path, acl, version: 0, czxid: None }).collect();
+        let writes = open.map(|(Record { path, acl, .. }, _)| Write::Acl { path, acl: acl.into(), version: 0, czxid: None }).collect();
         self.write(session, writes, "acls").await
     }
 

@@ -3,7 +3,7 @@
 mod clear;
 mod made;
 
-use std::{iter::once, time::Duration};
+use std::{iter::once, sync::Arc, time::Duration};
 
 use app::model::{
     Zxid,
@@ -57,7 +57,8 @@ pub enum Write {
     /// Another ACL; the version is that of the ACL.
     Acl {
         path: ZnodePath,
-        acl: Vec<Acl>,
+        /// Shared by all znodes of a subtree.
+        acl: Arc<[Acl]>,
         version: i32,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         czxid: Option<Zxid>,
@@ -76,6 +77,15 @@ impl Write {
     pub const fn path(&self) -> &ZnodePath {
         match self {
             Write::Create { path, .. } | Write::Set { path, .. } | Write::Acl { path, .. } | Write::Delete { path, .. } => path,
+        }
+    }
+
+    /// The ACL that it gives the znode.
+    pub fn acl(&self) -> Option<&[Acl]> {
+        match self {
+            Write::Create { acl, .. } => Some(acl),
+            Write::Acl { acl, .. } => Some(acl),
+            Write::Set { .. } | Write::Delete { .. } => None,
         }
     }
 

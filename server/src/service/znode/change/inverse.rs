@@ -101,7 +101,7 @@ async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
             Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid) }
         }
         Write::Acl { version, czxid, .. } => {
-            Write::Acl { acl: whole_acl(session, &path).await?, path, version: version.wrapping_add(1), czxid: *czxid }
+            Write::Acl { acl: whole_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
         }
         Write::Delete { .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;

@@ -111,7 +111,7 @@ fn outline(deed: ZnodeDeed, found: &[Found]) -> Vec<Write> {
     match deed {
         ZnodeDeed::Create | ZnodeDeed::Copy => each(create),
         ZnodeDeed::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None }),
-        ZnodeDeed::Acl => each(|path| Write::Acl { path, acl: Vec::new(), version: 0, czxid: None }),
+        ZnodeDeed::Acl => each(|path| Write::Acl { path, acl: Vec::new().into(), version: 0, czxid: None }),
         ZnodeDeed::Move => [each(create), prepare::deletes(found)].concat(),
         ZnodeDeed::Delete => prepare::deletes(found),
         ZnodeDeed::Quota | ZnodeDeed::Clear => Vec::new(),

@@ -6,6 +6,8 @@ mod keeper;
 mod quota;
 mod tree;
 
+use std::sync::Arc;
+
 use app::model::{
     znode::{Acl, Stat, ZnodePath},
     znode_change::{Cleared, Keeper, Seen, ZnodeChange, ZnodeObstacle},
@@ -72,7 +74,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
         ZnodeChange::Acl { acl, version, below, .. } => {
             let stat = stat_as_seen(session, path, seen).await?;
             as_read(path, *version, stat.aversion)?;
-            let acl = unmasked(path, acl, session.acl(path).await?)?;
+            let acl: Arc<[_]> = unmasked(path, acl, session.acl(path).await?)?.into();
             let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version, czxid: Some(stat.czxid) }];
             let mut found = Vec::new();
             if let Some(count) = below {
@@ -86,7 +88,7 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
                     czxid: Some(found.stat.czxid),
                 }));
             }
-            let told: Vec<String> = acl.into_iter().map(|entry| entry.masked().to_string()).collect();
+            let told: Vec<String> = acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
             let about = json!({ "znode": path, "acl": told, "znodes": writes.len() });
             (writes, path.clone(), found.iter().any(is_ephemeral), about)
         }

@@ -19,7 +19,7 @@ fn what_fits_into_one_transaction_is_one() {
 #[test]
 fn large_data_and_acls_are_sent_apart() {
     let set = |n| Write::Set { path: path(n), data: Some(vec![0; 400_000]), version: 0, czxid: None };
-    let acl = |n| Write::Acl { path: path(n), acl: vec![], version: 0, czxid: None };
+    let acl = |n| Write::Acl { path: path(n), acl: [].into(), version: 0, czxid: None };
     assert_eq!(sizes(&[set(1), set(2), set(3), set(4), set(5)]), [2, 2, 1]);
     assert_eq!(sizes(&[set(1), acl(2), acl(3), set(4), set(5)]), [1, 1, 1, 2]);
 }
