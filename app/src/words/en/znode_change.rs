@@ -156,6 +156,7 @@ const fn no_undo(reason: NoUndo) -> &'static str {
         NoUndo::TooLarge => "An undo holds at most 5,000 znodes and 4 MB. Export them first if you may need them.",
         NoUndo::Secret => "The path is configured as secret, so its data is never stored.",
         NoUndo::Unreadable => "An ACL hides data or digests from Menagerie.",
+        NoUndo::NothingDeleted => "Clients deleted or changed these znodes first, so there is nothing to bring back.",
         NoUndo::Ephemeral => "Ephemeral znodes don't come back.",
     }
 }

@@ -149,6 +149,7 @@ const fn no_undo(reason: NoUndo) -> &'static str {
         NoUndo::TooLarge => "撤销最多保存 5,000 个 znode、4 MB 数据。如可能还需要，请先导出。",
         NoUndo::Secret => "该路径被配置为机密，其数据不会被保存。",
         NoUndo::Unreadable => "ACL 使 Menagerie 无法读取数据或摘要。",
+        NoUndo::NothingDeleted => "这些节点已先被客户端删除或修改，没有需要恢复的内容。",
         NoUndo::Ephemeral => "临时节点无法恢复。",
     }
 }

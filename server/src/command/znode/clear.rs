@@ -11,20 +11,39 @@ use super::{
     At,
 };
 
+/// Batches in a row that may delete nothing, because clients changed their znodes first.
+const MAX_IDLE_BATCHES: u32 = 10;
+
 /// Prints the progress to the standard error, and the totals at the end.
 pub async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64) -> Result<(), Failure> {
     let stat = remote.get(&below(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?["stat"].take();
     let czxid = at.czxid.as_deref().or(stat["czxid"].as_str());
     let mut body = json!({ "path": at.path, "czxid": czxid, "pzxid": stat["pzxid"], "confirm": at.confirm, "reason": at.reason });
     let (mut deleted, mut skipped, mut remaining) = (0, 0, stat["numChildren"].as_u64().unwrap_or_default());
+    let (mut has_begun, mut idle_batches) = (false, 0);
     while remaining > 0 && deleted < limit {
         body["batch"] = batch.min(limit - deleted).into();
-        let answer = remote.post(&below(&at.ensemble, &["znode", "clear"])?, &[], &body).await?;
+        let answer = match remote.post(&below(&at.ensemble, &["znode", "clear"])?, &[], &body).await {
+            // Consumers took the rest since the last batch.
+            Err(Failure::Refused(problem)) if problem["skipped"].as_u64().is_some_and(|skipped| has_begun || skipped == 0) => {
+                skipped = problem["skipped"].as_u64().unwrap_or_default();
+                remaining = 0;
+                break;
+            }
+            answer => answer?,
+        };
+        has_begun = true;
         let count = |key: &str| answer["cleared"][key].as_u64().unwrap_or_default();
         deleted += count("deleted");
         skipped = count("skipped");
         remaining = count("remaining");
         eprintln!("deleted {deleted}, {remaining} left  change {}", answer["number"]);
+        // Beside a faster consumer nothing is deleted either, but nothing is skipped.
+        idle_batches = if count("deleted") == 0 && skipped > 0 { idle_batches + 1 } else { 0 };
+        if idle_batches == MAX_IDLE_BATCHES {
+            let reason = "clients keep changing the first children; a larger --batch and --limit get past them";
+            return Err(Failure::Failed(format!("stopped after deleting {deleted} children, with {remaining} left: {reason}")));
+        }
     }
     let totals = json!({ "deleted": deleted, "skipped": skipped, "remaining": remaining });
     show(out, &totals, |_| format!("deleted {deleted} children, skipped {skipped}, {remaining} left"))

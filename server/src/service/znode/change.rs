@@ -170,6 +170,9 @@ impl Services {
             }
             made?;
             let path = created.first().filter(|_| is_numbered(&writes)).map_or(path, |numbered| numbered.path.clone());
+            if !missed.is_empty() && missed.len() == writes.len() {
+                no_undo = Some(NoUndo::NothingDeleted);
+            }
             if !created.is_empty() || !missed.is_empty() {
                 let kept = undo_of(writes.len());
                 no_undo = no_undo.or(kept.is_none().then_some(NoUndo::Unreadable));

@@ -94,3 +94,36 @@ async fn clear_leaves_a_child_whole_while_a_client_writes_to_it() {
     let left = desk.kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/busy')"]).await;
     assert_eq!(left, json!(["busy", "payload"]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_succeeds_if_a_consumer_empties_the_parent_between_two_batches() {
+    let desk = Desk::new("clear-drained").await;
+    desk.kazoo(&["for n in range(100): zk.create(f'{root}/q/{n:02}', makepath=True)"]).await;
+    let (consumer, queue) = (desk.other().await, desk.at("/q"));
+    let items: Vec<String> = (0..100).map(|n| format!("{queue}/{n:02}")).collect();
+    consumer.sync("/").await.unwrap();
+    let consuming = tokio::spawn(async move {
+        while consumer.check_stat(&items[0]).await.unwrap().is_some() {
+            tokio::time::sleep(Duration::from_millis(2)).await;
+        }
+        // From the back, so that the last batch was told that many remain.
+        let deletes: Vec<_> = items.iter().rev().map(|item| consumer.delete(item, None)).collect();
+        futures::future::join_all(deletes).await.into_iter().flatten().count()
+    });
+    let (code, output) = desk.command("clear", &[&queue, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
+    assert_eq!((code, output), (0, format!("deleted {} children, skipped 0, 0 left\n", 100 - consuming.await.unwrap())));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_stops_if_every_batch_meets_a_child_that_keeps_changing() {
+    let desk = Desk::new("clear-stuck").await;
+    desk.kazoo(&["for name in ['busy', 'later']: zk.create(f'{root}/q/{name}', makepath=True)"]).await;
+    let (worker, busy) = (desk.other().await, desk.at("/q/busy"));
+    worker.sync("/").await.unwrap();
+    let working = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
+    let (code, output) = desk.command("clear", &[&desk.at("/q"), "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
+    working.abort();
+    // On a busy machine the worker may pause for a whole batch, and then lose its znode.
+    let has_finished = code == 0 && output.starts_with("deleted 2 children");
+    assert!(has_finished || (code == 1 && output.contains("clients keep changing")), "{code}: {output}");
+}

@@ -159,6 +159,8 @@ pub enum NoUndo {
     Unreadable,
     /// It only deletes ephemeral znodes.
     Ephemeral,
+    /// Clients deleted or changed all of its znodes first, so it deleted none.
+    NothingDeleted,
 }
 
 impl NoUndo {
@@ -169,6 +171,7 @@ impl NoUndo {
             NoUndo::Secret => "secret",
             NoUndo::Unreadable => "unreadable",
             NoUndo::Ephemeral => "ephemeral",
+            NoUndo::NothingDeleted => "nothing_deleted",
         }
     }
 }

@@ -1,4 +1,4 @@
-use app::{error::AppError, words::ENGLISH};
+use app::{error::AppError, model::znode_change::ZnodeObstacle, words::ENGLISH};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -33,6 +33,10 @@ pub struct Problem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub request_id: Option<String>,
+    /// Only if `clearZnode` found no child to delete: the number of children that stay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub skipped: Option<u64>,
 }
 
 impl Problem {
@@ -46,6 +50,10 @@ impl Problem {
             AppError::Internal { request_id } => (None, None, Some(request_id.clone()).filter(|id| !id.is_empty())),
             _ => (None, None, None),
         };
+        let skipped = match kind {
+            AppError::ZnodeBlocked { obstacle: ZnodeObstacle::NothingToClear { skipped }, .. } => Some(*skipped),
+            _ => None,
+        };
         let key = kind.key();
         Self {
             r#type: format!("urn:menagerie:{key}"),
@@ -56,6 +64,7 @@ impl Problem {
             field,
             operation,
             request_id,
+            skipped,
         }
     }
 }

@@ -20,7 +20,7 @@ pub struct ZnodeChangeMade {
     pub path: String,
     /// What stands at and below it; null where nothing does, and once the change is made.
     pub below: Option<ZnodesBelow>,
-    /// Why no undo is kept: `too_large`, `secret`, `unreadable` or `ephemeral`. Null if one is.
+    /// Why no undo is kept: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if one is.
     pub no_undo: Option<&'static str>,
     /// In the dry run of an ACL: whether it may leave Menagerie without READ or ADMIN, and so unable to undo it.
     pub locks_out: bool,
