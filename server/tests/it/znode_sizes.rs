@@ -11,11 +11,15 @@ use crate::support::{
     kazoo::kazoo,
     operations::{serves, until},
     packages::multipart,
-    panel::{TestPanel, signed_in, test_cluster},
+    panel::{TestPanel, config, signed_in, test_cluster},
     people::program,
+    postgres::TestDatabase,
     process::PanelProcess,
     shell::Shell,
 };
+
+/// The memory that one request may add.
+const MAX_ADDED_KB: u64 = 64_000;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writes_follow_jute_maxbuffer() {
@@ -78,6 +82,8 @@ async fn no_request_adds_more_than_64_mb() {
     packed.write_all(&vec![b' '; 1 << 20]).unwrap();
     let (kind, bomb) = multipart(&[("file", &packed.finish().unwrap().repeat(200))]);
     let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
+    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/t")))).await;
+    assert_eq!(exported, 3_102);
     let cases: [(&str, RequestBuilder, u16); 9] = [
         ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), 200),
         ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
@@ -100,11 +106,50 @@ async fn no_request_adds_more_than_64_mb() {
             }
             request.send().await.unwrap()
         };
-        let (answer, added_kb) = process.added_kb(answered).await;
+        let answer = process.adding_at_most(MAX_ADDED_KB, name, answered).await;
         let status = answer.status().as_u16();
-        println!("{name}: {status}, {added_kb} kB");
         assert!(status != 303 || TestPanel::leads_to(&answer).contains("problem="), "{name}: {}", TestPanel::leads_to(&answer));
         assert_eq!(status, expected, "{name}: {:.500}", answer.text().await.unwrap());
-        assert!(added_kb < 64_000, "{name} added {added_kb} kB");
     }
+}
+
+/// Reads a long answer without keeping it.
+async fn count_lines(request: RequestBuilder) -> usize {
+    let mut answer = request.send().await.unwrap().error_for_status().unwrap();
+    let mut lines = 0;
+    while let Some(chunk) = answer.chunk().await.unwrap() {
+        lines += String::from_utf8_lossy(&chunk).matches('\n').count();
+    }
+    lines
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
+    // Few enough that only the reply shows their size.
+    const CHILDREN: usize = 9_900;
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { heap_mb: Some(512), ..Shape::default() }).await;
+    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    panel.sign_in().await;
+    let process = PanelProcess::start(&database.url(), &ensemble.cluster());
+    let admin = program(&panel, "admin", "*").await.at(&format!("http://{}", process.address().await));
+    let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
+    until("the process reads znodes", 120, async || admin.get(&at("znode?path=/")).await.0 == 200).await;
+    let fill = format!(
+        "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
+    );
+    kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
+
+    let get = async |what: &str, rest: &str| {
+        let (status, answer) = process.adding_at_most(MAX_ADDED_KB, what, admin.get(&at(rest))).await;
+        assert_eq!(status, 200, "{what}: {answer}");
+        answer
+    };
+    assert_eq!(get("znode", "znode?path=/q").await["stat"]["numChildren"], CHILDREN);
+    assert_eq!(get("usage", "znode/usage?path=/").await["wide"][0]["children"], CHILDREN);
+    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(admin.ask("GET", &at("znode/export?path=/q")))).await;
+    assert_eq!(exported, CHILDREN + 1);
+    let clear = json!({ "path": "/q", "batch": 1_000, "confirm": "q", "reason": "x" });
+    let (_, change) = process.adding_at_most(MAX_ADDED_KB, "clear", admin.post(&at("znode/clear"), &clear)).await;
+    assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000 }), "{change}");
 }

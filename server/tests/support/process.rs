@@ -4,6 +4,7 @@ use std::{
     net::{SocketAddr, TcpListener},
     os::unix::process::CommandExt,
     path::{Path, PathBuf},
+    pin::pin,
     process::{Child, Command, Stdio},
     time::Duration,
 };
@@ -91,13 +92,21 @@ impl PanelProcess {
         self.status_kb("VmRSS:")
     }
 
-    /// Returns the result of some work, and the most memory in kB that the process added during it.
-    pub async fn added_kb<T>(&self, work: impl Future<Output = T>) -> (T, u64) {
+    /// Does some work under a memory cap, and prints the most that the process added. If it passes the cap, the test fails and kills it.
+    pub async fn adding_at_most<T>(&self, max_kb: u64, what: &str, work: impl Future<Output = T>) -> T {
         // Resets the peak to the present size.
         std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
         let before = self.resident_kb();
-        let result = work.await;
-        (result, self.status_kb("VmHWM:").saturating_sub(before))
+        let mut work = pin!(work);
+        loop {
+            let result = tokio::time::timeout(Duration::from_millis(50), &mut work).await;
+            let added_kb = self.status_kb("VmHWM:").saturating_sub(before);
+            assert!(added_kb < max_kb, "{what} added {added_kb} kB");
+            if let Ok(result) = result {
+                println!("{what} added {added_kb} kB");
+                return result;
+            }
+        }
     }
 
     fn status_kb(&self, key: &str) -> u64 {
