@@ -17,7 +17,7 @@ use server::service::Services;
 use crate::{
     driver_pravega,
     support::{
-        ensemble::TestEnsemble,
+        ensemble::{Shape, TestEnsemble},
         made::create,
         node,
         operations::{admin, ask, ended, planned, serves, story, succeeded, until},
@@ -30,7 +30,7 @@ use crate::{
 
 /// Writes nonsense over all that a member has on its volume, and ends its server: it cannot load its database any more.
 fn broken(ensemble: &TestEnsemble, pod: &str) {
-    let script = "for file in /data/version-2/*; do echo nonsense >$file; done; kill -9 -1; kill 1";
+    let script = "shopt -s nullglob; for file in /data{,log}/version-2/*; do echo nonsense >$file; done; kill -9 -1; kill 1";
     let output: Output =
         node::script("kubectl").args(["-n", &ensemble.namespace, "exec", pod, "--", "bash", "-c", script]).output().unwrap();
     println!("{pod} is broken: {}", String::from_utf8_lossy(&output.stderr));
@@ -53,7 +53,9 @@ async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, quorum
     let (pods, volume) = (ensemble.pod_uids().await, uid_of_claim(ensemble, &claim).await);
     let plan = planned(services, &name, &Intent::Replace { myid }).await;
     assert!(
-        plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(named), .. } if *named == claim)),
+        plan.guards.iter().any(
+            |guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(named), .. } if named.split(", ").next() == Some(&claim))
+        ),
         "{:?}",
         plan.guards
     );
@@ -118,4 +120,21 @@ async fn a_lost_member_of_pravegas_operator_is_replaced_and_holds_all_znodes() {
     broken(&ensemble, "zk-1");
     lost(services, &name, 2).await;
     filled(services, &ensemble, 2, Quorum { voters: 3, serving: 3 }).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replace_renews_both_volumes_of_a_member() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::shaped(&test_cluster(), 3, &Shape { has_log_volume: true, ..Shape::default() }).await;
+    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    serves(services, &name).await;
+    let _writer = Writer::start(&ensemble.client_address().await).await;
+    let log_claims = async || [uid_of_claim(&ensemble, "log-zk-0").await.unwrap(), uid_of_claim(&ensemble, "log-zk-1").await.unwrap()];
+    let before = log_claims().await;
+    broken(&ensemble, "zk-1");
+    lost(services, &name, 2).await;
+    filled(services, &ensemble, 2, Quorum { voters: 3, serving: 3 }).await;
+    let after = log_claims().await;
+    assert!(after[0] == before[0] && after[1] != before[1], "{before:?} became {after:?}");
 }

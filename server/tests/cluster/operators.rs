@@ -10,6 +10,7 @@ use app::model::{
         operator::{OperatorDeed, OperatorQuery},
     },
 };
+use k8s_openapi::api::core::v1::ConfigMap;
 use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 use server::service::{
@@ -18,6 +19,7 @@ use server::service::{
 };
 
 use crate::support::{
+    members,
     operations::{admin, until},
     operators::{Place, objects, relabel_definition},
     packages::{example, platform, tar_gz},
@@ -172,6 +174,35 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
     let (status, missing) =
         admin.post(&format!("/clusters/test/operators/{}/{name}/remove", place.namespace), &json!({"reason": "x"})).await;
     assert_eq!((status, missing["kind"].as_str()), (404, Some("no_operator")), "{missing}");
+    place.end().await;
+    elsewhere.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn second_operator_of_a_namespace_is_listed_as_waiting_for_the_first() {
+    let _turn = platform().await;
+    let (panel, _database) = signed_in().await;
+    enabled(&panel.panel.services).await;
+    let (place, elsewhere) = (Place::new().await, Place::new().await);
+    until("its namespace is known", 20, async || place.is_known(&panel).await && elsewhere.is_known(&panel).await).await;
+    let admin = program(&panel, "admin", "test").await;
+    let (first, second) = (place.name("first"), place.name("second"));
+    let locks = kube::Api::<ConfigMap>::namespaced(members::kube().await, &place.namespace);
+    for (name, watched) in [(&first, &place), (&second, &elsewhere)] {
+        let operator =
+            json!({"namespace": place.namespace, "name": name, "repository": "saola.local", "watch": watched.namespace, "reason": "x"});
+        let (status, made) = admin.post("/clusters/test/operators", &operator).await;
+        assert_eq!(status, 201, "{made}");
+        until("an operator holds the lock", 60, async || locks.get_opt("zookeeper-operator-lock").await.unwrap().is_some()).await;
+    }
+    let (_, listed) = admin.get("/platform/operators").await;
+    let waits_for = |name: &str| listed["items"].as_array().unwrap().iter().find(|item| item["name"] == name).unwrap()["waitsFor"].clone();
+    assert_eq!([waits_for(&first), waits_for(&second)], [Value::Null, json!(format!("{}/{first}", place.namespace))], "{listed}");
+    for name in [&second, &first] {
+        let (status, removed) =
+            admin.post(&format!("/clusters/test/operators/{}/{name}/remove", place.namespace), &json!({"reason": "x"})).await;
+        assert_eq!(status, 200, "{removed}");
+    }
     place.end().await;
     elsewhere.end().await;
 }

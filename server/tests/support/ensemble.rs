@@ -9,19 +9,13 @@ use k8s_openapi::api::{
 };
 use kube::{
     Api, Client, Config,
-    api::PostParams,
+    api::{DeleteParams, PostParams},
     config::{KubeConfigOptions, Kubeconfig},
 };
 use serde_json::{Value, json};
 use server::config::ClusterConfig;
 
-use super::{
-    environment::{Tier, cluster_client},
-    kubelet::Kubelet,
-    loopback, node,
-    operations::until,
-    panel::test_cluster,
-};
+use super::{environment::Tier, kubelet::Kubelet, loopback, members, node, operations::until, panel::test_cluster};
 
 /// The name of every ensemble made here; its namespace tells them apart.
 pub const NAME: &str = "zk";
@@ -50,6 +44,8 @@ pub struct Shape {
     pub has_no_plain_port: bool,
     /// More files beside `zoo.cfg`.
     pub files: Vec<(&'static str, String)>,
+    /// Whether the transaction log has a volume of its own, as in the Docker image. Only on a node.
+    pub has_log_volume: bool,
     /// Whether a disruption budget lets one pod go at a time.
     pub budget: bool,
     /// For so long a server serves on after its pod was told to end.
@@ -100,6 +96,7 @@ impl TestEnsemble {
         let meta = |name: &str| json!({"name": name, "labels": labels});
         let settings = zoo_cfg(members, shape.secure_port) + shape.zoo_cfg;
         let settings = if shape.has_no_plain_port { settings.replace(";2181", "").replace("clientPort=2181\n", "") } else { settings };
+        let settings = if shape.has_log_volume { settings.replace("=/data/log", "=/datalog") } else { settings };
         let mut files = json!({"zoo.cfg": settings, "start.sh": START, "jaas.conf": shape.jaas});
         for (name, text) in &shape.files {
             files[name] = json!(text);
@@ -123,21 +120,21 @@ impl TestEnsemble {
             ports.retain(|port| !shape.has_no_plain_port || port["containerPort"] != CLIENT_PORT);
             ports.push(json!({"name": if shape.has_no_plain_port { "apps" } else { "secure-client" }, "containerPort": port}));
         }
-        if !shape.jaas.is_empty() {
-            let flags = json!({"name": "SERVER_JVMFLAGS", "value": "-Djava.security.auth.login.config=/conf/jaas.conf"});
-            pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
-        }
-        if let Some(megabytes) = shape.heap_mb {
-            let flags = json!({"name": "SERVER_JVMFLAGS", "value": format!("-Xmx{megabytes}m")});
-            pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
-        }
-        if let Some(bytes) = shape.max_buffer {
-            let flags = json!({"name": "SERVER_JVMFLAGS", "value": format!("-Djute.maxbuffer={bytes}")});
-            pod["containers"][0]["env"].as_array_mut().expect("variables").push(flags);
-        }
+        let jvm_flags = [
+            (!shape.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned()),
+            shape.heap_mb.map(|megabytes| format!("-Xmx{megabytes}m")),
+            shape.max_buffer.map(|bytes| format!("-Djute.maxbuffer={bytes}")),
+        ];
+        let variables = jvm_flags.into_iter().flatten().map(|flag| json!({"name": "SERVER_JVMFLAGS", "value": flag}));
+        pod["containers"][0]["env"].as_array_mut().expect("variables").extend(variables);
         if shape.ends_after_s > 0 {
             let wait = ["sleep".to_owned(), shape.ends_after_s.to_string()];
             pod["containers"][0]["lifecycle"] = json!({"preStop": {"exec": {"command": wait}}});
+        }
+        if shape.has_log_volume {
+            pod["containers"][0]["volumeMounts"].as_array_mut().expect("mounts").push(json!({"name": "log", "mountPath": "/datalog"}));
+            let claims = set["volumeClaimTemplates"].as_array_mut().expect("claims");
+            claims.push(json!({"metadata": {"name": "log"}, "spec": claims[0]["spec"]}));
         }
         self.create::<StatefulSet>(json!({"metadata": meta(NAME), "spec": set})).await;
         self.kubelet = Kubelet::start_if_needed(&self.namespace, None);
@@ -210,7 +207,9 @@ impl Drop for TestEnsemble {
             eprintln!("{}", logs(&self.namespace));
         }
         // Not by the test's own client, whose runtime ends with the test: what stayed would take the node's time from the others.
-        drop(cluster_client("kubectl").args(["delete", "namespace", &self.namespace, "--wait=false"]).output());
+        let delete = async { Api::<Namespace>::all(members::kube().await).delete(&self.namespace, &DeleteParams::default()).await };
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        std::thread::scope(|scope| drop(scope.spawn(move || drop(runtime.block_on(delete))).join()));
     }
 }
 
