@@ -39,6 +39,9 @@ echo "dynamicConfigFile=$file" >>"$config.new"
 mv "$config.new" "$config"
 
 # Names of members that are not Ready do not resolve. With Java's usual memory of ten seconds for that, and elections that back off to a
-# minute, a restarted member with a low id stays outside for most of a minute.
-export SERVER_JVMFLAGS="-Djava.security.properties=/opt/membership/java.security -Dzookeeper.fastleader.maxNotificationInterval=1600 $SERVER_JVMFLAGS"
+# minute, a restarted member with a low id stays outside for most of a minute. pravega's own image doesn't shorten either, so the ensembles
+# that Menagerie creates, which bring their own flags, run without this help.
+if [[ ${SERVER_JVMFLAGS:-} != *maxNotificationInterval* ]]; then
+  export SERVER_JVMFLAGS="-Djava.security.properties=/opt/membership/java.security -Dzookeeper.fastleader.maxNotificationInterval=1600 $SERVER_JVMFLAGS"
+fi
 exec zkServer.sh start-foreground "$config"
