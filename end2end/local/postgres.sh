@@ -27,6 +27,7 @@ start() {
   # Nothing here must outlive a power cut, and tests make a database each: no fsync.
   as_owner "$(program pg_ctl)" -D "$(folder)/data" -l "$(folder)/log" -w -t 60 start >/dev/null \
     -o "-c listen_addresses=$(address) -c unix_socket_directories=$(folder) -c fsync=off -c full_page_writes=off -c max_connections=200 -c shared_buffers=64MB \
+      -c wal_level=minimal -c max_wal_senders=0 \
       -c ssl=on -c ssl_ca_file=$tls/ca.crt -c ssl_cert_file=$tls/server.crt -c ssl_key_file=$tls/server.key"
 }
 stop() { if running; then as_owner "$(program pg_ctl)" -D "$(folder)/data" -m fast -w stop >/dev/null; fi; }

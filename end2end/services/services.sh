@@ -33,6 +33,9 @@ APISERVER=(
   --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/16 --disable-admission-plugins=TaintNodesByCondition --authorization-mode=RBAC "--token-auth-file=$RUN/pki/tokens.csv"
   "--service-account-key-file=$RUN/pki/sa.key" "--service-account-signing-key-file=$RUN/pki/sa.key"
   --service-account-issuer=https://kubernetes.default.svc "--audit-policy-file=$RUN/etc/audit.yaml"
+  # Each deletion of a namespace asks for every kind twice, so groups that Menagerie never uses are off.
+  "--runtime-config=autoscaling/v1=false,autoscaling/v2=false,resource.k8s.io/v1=false,certificates.k8s.io/v1=false"
+  --enable-priority-and-fairness=false --profiling=false
 )
 # Left out are those that would evict pods from a node without a kubelet, and those of endpoints, which may not be loopback addresses.
 CONTROLLERS=statefulset,garbagecollector,namespace,serviceaccount,disruption,pvc-protection

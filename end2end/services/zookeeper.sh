@@ -15,6 +15,7 @@ server() {
   home=$(home_of "$1")
   class_path=$(printf '%s:' "$home"/lib/*.jar)
   exec java -Xmx160m -Xss512k -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:-UsePerfData \
+    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
     -Dlogback.configurationFile="$LOCAL/images/logback.xml" "${@:3}" -cp "${class_path%:}" org.apache.zookeeper.server.quorum.QuorumPeerMain "$2"
 }
 
@@ -27,29 +28,35 @@ archive_classes() {
     "server.1=$address:2888:3888;$address:2181" >"$work/zoo.cfg"
   server "$1" "$work/zoo.cfg" -XX:+IgnoreUnrecognizedVMOptions -XX:ArchiveClassesAtExit="$(home_of "$1")/classes.jsa" >"$work/log" 2>&1 &
   local pid=$! status=0
-  until_ok 120 is_leader "$address" || { cat "$work/log" >&2; status=1; }
+  if ! { until_ok 120 is_leader "$address" && until_ok 120 admin_server_answers "$address"; }; then
+    cat "$work/log" >&2
+    status=1
+  fi
   kill "$pid" || true
   wait "$pid" || true
   rm -r "$work"
   return "$status"
 }
 is_leader() { (exec 3<>"/dev/tcp/$1/2181" && echo srvr >&3 && grep -q leader <&3); }
+admin_server_answers() {
+  (exec 3<>"/dev/tcp/$1/8080" && printf 'GET /commands/mntr HTTP/1.0\r\n\r\n' >&3 && grep -q server_state <&3)
+}
 
 install() {
   local version home
   for version in $ZOOKEEPER_VERSIONS; do
     home=$(home_of "$version")
-    if [ -f "$home/complete" ]; then continue; fi
+    if [ -f "$home/installed" ]; then continue; fi
     echo "Installing ZooKeeper $version with Maven" >&2
     jars "$version" "$home/lib" >&2
     archive_classes "$version"
-    touch "$home/complete"
+    touch "$home/installed"
   done
 }
 
 case ${1:-} in
   install) install ;;
-  is-installed) for version in $ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/complete" ]; done ;;
+  is-installed) for version in $ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/installed" ]; done ;;
   # An archive that another Java wrote is ignored.
   run) server "$2" "$3" -XX:SharedArchiveFile="$(home_of "$2")/classes.jsa" "${@:4}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;

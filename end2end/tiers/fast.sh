@@ -23,7 +23,7 @@ integration_tests() {
   exec 7>"$STATE/services.lock"
   flock --shared 7
   timed "Start Postgres and the control plane" start_services
-  timed "$2" nextest --profile integration "${@:3}"
+  MENAGERIE_TEST_SERVICES=up timed "$2" nextest --profile integration "${@:3}"
   save_audit_logs "$1" "$STATE/services/log"
 }
 start_services() { "$SERVICES/services.sh" up 7>&- >/dev/null; }

@@ -38,12 +38,20 @@ fn start_services() -> Result<Environment, String> {
     fs::create_dir_all(repository(".local")).unwrap();
     let in_use = File::create(repository(".local/services.lock")).unwrap();
     in_use.lock_shared().unwrap();
-    let output = Command::new(repository("end2end/services/services.sh")).arg("up").stdin(Stdio::null()).output().unwrap();
-    if !output.status.success() {
-        return Err(format!("could not start the test services:\n{}", String::from_utf8_lossy(&output.stderr)));
+    if !are_services_up() {
+        let output = Command::new(repository("end2end/services/services.sh")).arg("up").stdin(Stdio::null()).output().unwrap();
+        if !output.status.success() {
+            return Err(format!("could not start the test services:\n{}", String::from_utf8_lossy(&output.stderr)));
+        }
     }
     let database_url = fs::read_to_string(repository(".local/services/database-url")).unwrap().trim().to_owned();
     Ok(Environment { kubeconfig: repository(".local/services/kubeconfig"), database_url, _in_use: Some(in_use) })
+}
+
+/// Whether `make test` has started them, which saves each test process a run of the script.
+#[expect(clippy::disallowed_methods, reason = "the script passes it on in the environment")]
+fn are_services_up() -> bool {
+    env::var("MENAGERIE_TEST_SERVICES").is_ok_and(|state| state == "up")
 }
 
 #[expect(clippy::disallowed_methods, reason = "the script that starts the node passes it on in the environment")]
