@@ -132,24 +132,24 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     panel.sign_in().await;
     let process = PanelProcess::start(&database.url(), &ensemble.cluster());
-    let admin = program(&panel, "admin", "*").await.at(&format!("http://{}", process.address().await));
+    let editor = program(&panel, "editor", "*").await.at(&format!("http://{}", process.address().await));
     let at = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
-    until("the process reads znodes", 120, async || admin.get(&at("znode?path=/")).await.0 == 200).await;
+    until("the process reads znodes", 120, async || editor.get(&at("znode?path=/")).await.0 == 200).await;
     let fill = format!(
         "for first in range(0, {CHILDREN}, 150): t = zk.transaction(); [t.create(f'/q/{{n:05}}' + 'x' * 3_000) for n in range(first, first + 150)]; t.commit()"
     );
     kazoo(&ensemble.client_address().await, "/", &["zk.create('/q')", "zk.create('/small/child', makepath=True)", &fill]).await;
 
     let get = async |what: &str, rest: &str| {
-        let (status, answer) = process.adding_at_most(MAX_ADDED_KB, what, admin.get(&at(rest))).await;
+        let (status, answer) = process.adding_at_most(MAX_ADDED_KB, what, editor.get(&at(rest))).await;
         assert_eq!(status, 200, "{what}: {answer}");
         answer
     };
     assert_eq!(get("znode", "znode?path=/q").await["stat"]["numChildren"], CHILDREN);
     assert_eq!(get("usage", "znode/usage?path=/").await["wide"][0]["children"], CHILDREN);
-    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(admin.ask("GET", &at("znode/export?path=/q")))).await;
+    let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/q")))).await;
     assert_eq!(exported, CHILDREN + 1);
     let clear = json!({ "path": "/q", "batch": 1_000, "confirm": "q", "reason": "x" });
-    let (_, change) = process.adding_at_most(MAX_ADDED_KB, "clear", admin.post(&at("znode/clear"), &clear)).await;
+    let (_, change) = process.adding_at_most(MAX_ADDED_KB, "clear", editor.post(&at("znode/clear"), &clear)).await;
     assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000 }), "{change}");
 }
