@@ -125,9 +125,11 @@ impl Site {
         self.seen(name).filter(|seen| seen.members.iter().all(|member| member.facts.is_some()))
     }
 
-    /// Looks every 100 ms until there is something, for at most 90 s.
+    /// Looks every 100 ms until there is something, for at most 180 s.
+    ///
+    /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a minute.
     pub async fn until<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
-        let end = Instant::now() + Duration::from_secs(90);
+        let end = Instant::now() + Duration::from_secs(180);
         loop {
             if let Some(found) = look().await {
                 return found;
