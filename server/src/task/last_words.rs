@@ -1,4 +1,4 @@
-//! Reads the log of members that do not serve, for why: a full volume, somebody else's id, a name that does not resolve. Once a minute each while it lasts, and
+//! Reads the log of members that do not serve, for why: a full volume, somebody else's id, a name that does not resolve. Once a minute each while it lasts, sooner at first, and
 //! those of members that serve only where the log of the one that is out says nothing.
 
 use std::{
@@ -21,6 +21,8 @@ const EACH_TIME: usize = 8;
 const AT_ONCE: usize = 4;
 /// Read again after so long.
 const AGAIN: Duration = Duration::from_secs(60);
+/// The same while the cause is unknown and the alert is not sent yet. A log that was read while the server started doesn't have it.
+const RETRY_UNEXPLAINED: Duration = Duration::from_secs(10);
 /// A member that restarts is back before, in milliseconds.
 const OUT_MS: i64 = 15_000;
 /// From then on others are asked about it.
@@ -38,7 +40,10 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
         read.retain(|_, at| at.elapsed() < AGAIN);
         let (statuses, now) = (services.present.board.statuses(), services.clock.now());
         let all = statuses.iter().flat_map(|status| telling(status, now).map(move |member| (status, member)));
-        let due: Vec<_> = all.filter(|(_, member)| !read.contains_key(uid(member))).take(EACH_TIME).collect();
+        let is_due = |status: &EnsembleStatus, member: &Member| {
+            read.get(uid(member)).is_none_or(|at| at.elapsed() >= read_interval(status, member, now))
+        };
+        let due: Vec<_> = all.filter(|(status, member)| is_due(status, member)).take(EACH_TIME).collect();
         read.extend(due.iter().map(|(_, member)| (uid(member).to_owned(), Instant::now())));
         stream::iter(due).for_each_concurrent(AT_ONCE, |(status, member)| learn(&services, status, member)).await;
     }
@@ -46,6 +51,11 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
 
 fn uid(member: &Member) -> &str {
     member.facts.as_ref().map_or("", |facts| &facts.uid)
+}
+
+fn read_interval(status: &EnsembleStatus, member: &Member, now: Timestamp) -> Duration {
+    let is_explained = status.findings.iter().flat_map(Finding::faulty).any(|myid| myid == member.myid);
+    if !is_explained && !member.state.serves() && !is_out(member, OUT_LONG_MS, now) { RETRY_UNEXPLAINED } else { AGAIN }
 }
 
 /// Members whose log may say why one does not serve.
@@ -88,6 +98,13 @@ mod tests {
 
     fn asked(status: &EnsembleStatus, now: Timestamp) -> Vec<u8> {
         telling(status, now).map(|member| member.myid).collect()
+    }
+
+    #[test]
+    fn log_without_a_cause_is_read_again_before_the_alert() {
+        let out = ensemble("orders").voters(3).leader(2).not_serving(3).status();
+        let interval = |index: usize, ms| read_interval(&out, &out.members[index], out.members[2].since.unwrap().plus_ms(ms));
+        assert_eq!([interval(2, 20_000), interval(2, 61_000), interval(0, 61_000)], [RETRY_UNEXPLAINED, AGAIN, AGAIN]);
     }
 
     #[test]
