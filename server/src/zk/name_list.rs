@@ -18,7 +18,7 @@ pub struct NameList {
 /// The names that a listing asks for. The default is all of them.
 #[derive(Clone, Debug, Default)]
 pub struct NameRange {
-    after: String,
+    first: String,
     /// The highest name of the first listing. Later ones leave out what was appended since, such as the newest items of a queue: their
     /// numbers are above the sequence counter that an export has recorded for the parent by then.
     last: Option<String>,
@@ -26,11 +26,12 @@ pub struct NameRange {
 
 impl NameRange {
     pub fn after(name: &str) -> Self {
-        Self { after: name.to_owned(), last: None }
+        // No string lies between the two.
+        Self { first: format!("{name}\0"), last: None }
     }
 
     fn contains(&self, name: &str) -> bool {
-        name > self.after.as_str() && self.last.as_deref().is_none_or(|last| name <= last)
+        name >= self.first.as_str() && self.last.as_deref().is_none_or(|last| name <= last)
     }
 }
 
@@ -63,6 +64,12 @@ impl NameList {
     /// Returns the range of the names that didn't fit, if there are any.
     pub const fn rest(&self) -> Option<&NameRange> {
         self.rest.as_ref()
+    }
+
+    /// Returns the range that lists the names from this index on again, if there are any.
+    pub fn range_from(&self, index: usize) -> Option<NameRange> {
+        let (first, last) = (self.spans.get(index)?, self.spans.last()?);
+        Some(NameRange { first: self.name(*first).to_owned(), last: Some(self.name(*last).to_owned()) })
     }
 
     pub const fn memory_bytes(&self) -> usize {
@@ -134,7 +141,7 @@ impl Selection {
             list.bytes.shrink_to_fit();
         }
         if let (Some(_), Some(last_kept)) = (self.first_dropped, list.spans.last()) {
-            list.rest = Some(NameRange { after: list.name(*last_kept).to_owned(), last: Some(self.highest) });
+            list.rest = Some(NameRange { last: Some(self.highest), ..NameRange::after(list.name(*last_kept)) });
         }
         list
     }

@@ -11,7 +11,7 @@ use app::model::znode::{Stat, ZnodePath};
 use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
-use self::frontier::{Frontier, Round};
+use self::frontier::{Frontier, Request, Round};
 use super::{ReadError, many::Reply};
 use crate::zk::{name_list::NameRange, session::Session};
 
@@ -69,7 +69,7 @@ pub struct Walk {
     rest: Option<Rounds>,
     /// Whether the ensemble was busy, and was given time.
     pub slowed: bool,
-    /// An ancestor of the path that the walk resumed after, if its ACL hides the remaining children. It has no step.
+    /// The highest ancestor of the path that the walk resumed after whose ACL hides its remaining children. It has no step.
     pub denied_ancestor: Option<ZnodePath>,
 }
 
@@ -105,8 +105,11 @@ impl Walk {
         let ancestry = last.ancestry();
         for (path, next) in ancestry.iter().zip(ancestry.iter().skip(1).map(Some).chain([None])).filter(|(path, _)| root.holds(path)) {
             match session.names(path, next.map_or_else(NameRange::default, |next| NameRange::after(next.name()))).await {
-                Ok(names) => frontier.put_first(path.clone(), names),
-                Err(ReadError::NoAuth) if next.is_some() => denied_ancestor = Some(path.clone()),
+                Ok(names) => {
+                    frontier.put_first(path.clone(), names);
+                    frontier.drop_distant_names();
+                }
+                Err(ReadError::NoAuth) if next.is_some() && denied_ancestor.is_none() => denied_ancestor = Some(path.clone()),
                 Err(ReadError::NoNode | ReadError::NoAuth) => {}
                 Err(error) => return Err(error),
             }
@@ -154,13 +157,13 @@ impl Rounds {
     fn send(&mut self, session: &Session, rounds: usize, requests: usize) {
         while self.under_way.len() < rounds {
             let (round, each, session) = (self.frontier.begin(self.each * requests), self.each, session.clone());
-            if round.reads.is_empty() {
+            if round.is_empty() {
                 return;
             }
             let read = async move {
-                let replies = match round.names.clone() {
-                    Some(range) => vec![session.read_names(round.reads[0].path(), range).await?],
-                    None => session.read_many(&round.reads, each).await?,
+                let replies = match &round.request {
+                    Request::Names(parent, range) => vec![session.read_names(parent, range.clone()).await?],
+                    Request::Reads(reads) => session.read_many(reads, each).await?,
                 };
                 Ok((round, replies))
             };

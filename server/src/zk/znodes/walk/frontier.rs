@@ -6,7 +6,10 @@ use std::{collections::VecDeque, mem};
 use app::model::znode::ZnodePath;
 
 use super::{
-    super::many::{Answer, Read, Reply},
+    super::{
+        MAX_LIST_BYTES,
+        many::{Answer, Read, Reply},
+    },
     Found, Step,
 };
 use crate::zk::{
@@ -21,6 +24,8 @@ const LISTED_ALONE: usize = 10_000;
 /// Behind so many bytes that wait for their turn nothing more is read, and large data that was read earlier is dropped.
 const AHEAD: usize = 4 << 20;
 const MIN_DROPPED_BYTES: usize = 1_000;
+/// The names that a walk holds, of all parents together. It exceeds the limit of one list.
+const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
 /// Of a parent with more children than this, a sample is read first. A member builds each reply whole in its heap, so one request for hundreds of
 /// large znodes could exhaust that.
 const WIDE: usize = 32;
@@ -71,10 +76,20 @@ impl Slot {
 
 /// Reads that are sent together.
 pub struct Round {
-    pub reads: Vec<Read>,
-    /// Set if the only read lists a parent with very many children: the names to ask for.
-    pub names: Option<NameRange>,
+    pub request: Request,
     number: u64,
+}
+
+pub enum Request {
+    Reads(Vec<Read>),
+    /// A part of the names of a parent's children.
+    Names(ZnodePath, NameRange),
+}
+
+impl Round {
+    pub const fn is_empty(&self) -> bool {
+        matches!(&self.request, Request::Reads(reads) if reads.is_empty())
+    }
 }
 
 impl Frontier {
@@ -106,6 +121,7 @@ impl Frontier {
         let ready = self.slots.iter().take_while(|slot| matches!(slot, Slot::Known(_))).count();
         let steps = self.slots.drain(..ready).filter_map(|slot| if let Slot::Known(step) = slot { Some(step) } else { None }).collect();
         self.drop_distant_data();
+        self.drop_distant_names();
         steps
     }
 
@@ -119,6 +135,19 @@ impl Frontier {
                 && found.bytes().len() >= MIN_DROPPED_BYTES
             {
                 *slot = Slot::WithoutData(found.path.clone(), found.bytes().len());
+            }
+        }
+    }
+
+    /// Drops the lists that exceed [`MAX_NAME_BYTES`], such as those of wide ancestors. They are listed again when their turn comes.
+    pub fn drop_distant_names(&mut self) {
+        let mut held_bytes = 0;
+        for slot in &mut self.slots {
+            let Slot::Unread { parent, names, next, .. } = slot else { continue };
+            if held_bytes == 0 || held_bytes + names.memory_bytes() <= MAX_NAME_BYTES {
+                held_bytes += names.memory_bytes();
+            } else if let Some(unread) = names.range_from(*next) {
+                *slot = Slot::UnlistedRange(parent.clone(), unread);
             }
         }
     }
@@ -150,7 +179,7 @@ impl Frontier {
                 }
                 Slot::UnlistedRange(..) if index > 0 => break,
                 Slot::UnlistedRange(path, range) => {
-                    let listing = Round { reads: vec![Read::Children(path.clone())], names: Some(mem::take(range)), number: round };
+                    let listing = Round { request: Request::Names(path.clone(), mem::take(range)), number: round };
                     *slot = Slot::Asked { round, reads: 1 };
                     return listing;
                 }
@@ -178,15 +207,19 @@ impl Frontier {
             }
             index += 1;
         }
-        Round { reads, names: None, number: round }
+        Round { request: Request::Reads(reads), number: round }
     }
 
     /// Puts a reply in the place of each read.
     pub fn end(&mut self, ended: Round, replies: Vec<Reply>) {
+        let reads = match ended.request {
+            Request::Reads(reads) => reads,
+            Request::Names(parent, _) => vec![Read::Children(parent)],
+        };
         let is_ended = |slot: &Slot| matches!(slot, Slot::Asked { round, .. } | Slot::AskedAgain(round) if *round == ended.number);
         let last = self.slots.iter().rposition(is_ended);
         let touched: Vec<Slot> = self.slots.drain(..last.map_or(0, |last| last + 1)).collect();
-        let mut answered = ended.reads.into_iter().zip(replies).rev();
+        let mut answered = reads.into_iter().zip(replies).rev();
         for slot in touched.into_iter().rev() {
             match slot {
                 Slot::Asked { reads, .. } if is_ended(&slot) => {

@@ -14,14 +14,25 @@ struct Walked {
     rounds: usize,
     most_slots: usize,
     most_bytes: usize,
+    most_name_bytes: usize,
     /// The data that a member would have put into its largest reply.
     largest_reply: usize,
 }
 
 /// Walks a tree with so many children per znode at each depth.
 fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Walked {
+    let children_of = |path: &ZnodePath| shape.get(path.depth()).copied().unwrap_or_default();
+    walk_tree(children_of, |index| index.to_string(), size_of, at_once)
+}
+
+fn walk_tree(
+    children_of: impl Fn(&ZnodePath) -> usize,
+    name_of: fn(usize) -> String,
+    size_of: fn(&ZnodePath) -> usize,
+    at_once: usize,
+) -> Walked {
     let reply = |read: &Read, range: Option<NameRange>, budget: &mut DataBudget| {
-        let children = shape.get(read.path().depth()).copied().unwrap_or_default();
+        let children = children_of(read.path());
         let stat = convert::stat(&zookeeper_client::Stat {
             czxid: 1,
             mzxid: 1,
@@ -41,7 +52,7 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
             Read::Children(_) => {
                 let max_bytes = if range.is_some() { LIST_BYTES } else { usize::MAX };
                 let mut selection = Selection::new(range.unwrap_or_default(), max_bytes);
-                (0..children).rev().for_each(|name| selection.add(&name.to_string()));
+                (0..children).rev().for_each(|index| selection.add(&name_of(index)));
                 Reply::Answer(Answer::Children(selection.finish()))
             }
         }
@@ -49,11 +60,14 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
     let (mut frontier, mut walked) = (Frontier::at(&ZnodePath::root()), Walked::default());
     let mut under_way = VecDeque::new();
     while !frontier.is_empty() {
-        under_way.extend((under_way.len()..at_once).map(|_| frontier.begin(ROUND)).filter(|round| !round.reads.is_empty()));
+        under_way.extend((under_way.len()..at_once).map(|_| frontier.begin(ROUND)).filter(|round| !round.is_empty()));
         let round = under_way.pop_front().unwrap();
-        assert!((1..=ROUND).contains(&round.reads.len()));
         let mut budget = DataBudget::default();
-        let replies: Vec<Reply> = round.reads.iter().map(|read| reply(read, round.names.clone(), &mut budget)).collect();
+        let replies: Vec<Reply> = match &round.request {
+            Request::Reads(reads) => reads.iter().map(|read| reply(read, None, &mut budget)).collect(),
+            Request::Names(parent, range) => vec![reply(&Read::Children(parent.clone()), Some(range.clone()), &mut budget)],
+        };
+        assert!((1..=ROUND).contains(&replies.len()));
         walked.largest_reply = walked.largest_reply.max(replies.iter().filter_map(Reply::data_bytes).sum());
         frontier.end(round, replies);
         walked.rounds += 1;
@@ -63,8 +77,10 @@ fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Wa
             assert!(matches!(&step, Step::Found(found) if found.bytes().len() == size_of(&found.path)));
             walked.paths.push(step.path().clone());
         }
+        let name_bytes = |slot: &Slot| if let Slot::Unread { names, .. } = slot { names.memory_bytes() } else { 0 };
+        walked.most_name_bytes = walked.most_name_bytes.max(frontier.slots.iter().map(name_bytes).sum());
     }
-    assert!(walked.paths.is_sorted_by(|one, other| one.as_str().split('/').lt(other.as_str().split('/'))), "{shape:?}");
+    assert!(walked.paths.is_sorted_by(|one, other| one.as_str().split('/').lt(other.as_str().split('/'))));
     walked
 }
 
@@ -101,5 +117,17 @@ fn a_tree_of_any_shape_is_read_in_full_rounds_and_little_of_it_is_held() {
             assert!(rounds <= 2 * znodes / ROUND, "{shape:?}: {rounds} rounds");
             assert!(held <= 2 * at_once * ROUND * shape.len(), "{shape:?}: {held} held");
         }
+    }
+}
+
+#[test]
+fn wide_parents_on_one_path_share_the_memory_for_names() {
+    // Each of five levels has 4 MB of names, and goes on below its first.
+    let children_of = |path: &ZnodePath| if path.depth() < 5 && path.name().len() <= 1 { 400 } else { 0 };
+    let name_of = |index: usize| if index == 0 { "0".to_owned() } else { format!("n{index}{}", "x".repeat(10_000)) };
+    for at_once in [1, 3] {
+        let walked = walk_tree(children_of, name_of, |_| 0, at_once);
+        assert_eq!(walked.paths.len(), 2_001);
+        assert!(walked.most_name_bytes <= MAX_NAME_BYTES, "{} bytes", walked.most_name_bytes);
     }
 }
