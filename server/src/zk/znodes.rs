@@ -24,7 +24,7 @@ use super::{
     relay,
     session::Session,
 };
-pub use cache::{Names, NamesCache};
+pub use cache::{MAX_SHOWN_NAME_BYTES, NamesCache};
 pub use many::Answer;
 pub use sequence::Counter;
 pub use walk::{Found, Step, Walk};

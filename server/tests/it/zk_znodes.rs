@@ -7,7 +7,7 @@ use server::zk::{
     Browsing,
     name_list::NameRange,
     session::{KnownAs, Session},
-    znodes::{ReadError, Step, Told, Walk},
+    znodes::{MAX_SHOWN_NAME_BYTES, ReadError, Step, Told, Walk},
 };
 use tokio::time::{Instant, timeout};
 use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
@@ -52,11 +52,11 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
     let session = reader(&browsing, members).await;
     let many = path("/many");
     let stat = session.stat(&many).await.unwrap();
-    let names = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
-    let first = session.children(&many, &Vec::from_iter(names.sorted.range(0..200).map(str::to_owned))).await.unwrap();
-    assert_eq!((names.sorted.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
+    let names = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
+    let first = session.children(&many, &Vec::from_iter(names.range(0..200).map(str::to_owned))).await.unwrap();
+    assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
-    let again = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
+    let again = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
     assert!(std::sync::Arc::ptr_eq(&names, &again), "the list was asked for twice");
     client.delete("/many/n-00000", None).await.unwrap();
     let told = async {
@@ -68,8 +68,8 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
         }
     };
     let stat = timeout(Duration::from_secs(60), told).await.expect("its own server hears of it");
-    let fresh = browsing.names.get(&orders(), &session, &many, &stat).await.unwrap();
-    assert_eq!((fresh.sorted.len(), fresh.sorted.iter().next()), (19_999, Some("n-00001")));
+    let fresh = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
+    assert_eq!((fresh.len(), fresh.iter().next()), (19_999, Some("n-00001")));
 }
 
 #[tokio::test]

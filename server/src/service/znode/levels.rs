@@ -1,10 +1,10 @@
 //! The tree opened along a path: one page of children for each znode from the root to the selected one.
 
-use std::{collections::BTreeSet, ops::Range};
+use std::{collections::BTreeSet, ops::Range, sync::Arc};
 
 use app::model::{
     EnsembleName,
-    znode::{CHILDREN_PAGE, Child, ChildrenPage, ZnodePath, ZnodeQuery},
+    znode::{CHILDREN_PAGE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
 };
 use futures::future::try_join_all;
 
@@ -13,13 +13,15 @@ use crate::{
     zk::{
         name_list::NameList,
         session::Session,
-        znodes::{ReadError, Told},
+        znodes::{MAX_SHOWN_NAME_BYTES, ReadError, Told},
     },
 };
 
 const PAGE: usize = CHILDREN_PAGE as usize;
 /// Children of a znode that are listed at most: the list comes whole, in one answer of about 30 bytes a child.
 const LONGEST_LIST: i32 = 500_000;
+/// The memory for the names of all levels. The selected znode gets its share first, then its parent, and so on.
+const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
 
 /// Reads every level. `stats` are those of `ancestry`, just read; `reach` are the paths below which whoever asks may read.
 pub async fn read(
@@ -29,27 +31,53 @@ pub async fn read(
     (ancestry, stats, reach): (&[ZnodePath], &[Told], &[ZnodePath]),
     query: &ZnodeQuery,
 ) -> Result<Vec<ChildrenPage>, ReadError> {
-    let levels = ancestry.iter().zip(stats).enumerate().map(async |(depth, (path, stat))| {
-        if !reach.iter().any(|own| own.holds(path)) {
-            return Ok(passage(path, reach));
+    let mut free_bytes = MAX_NAME_BYTES;
+    let mut levels = Vec::with_capacity(ancestry.len());
+    for (depth, (path, stat)) in ancestry.iter().zip(stats).enumerate().rev() {
+        levels.push(match stat {
+            _ if !reach.iter().any(|own| own.holds(path)) => Level::Complete(passage(path, reach)),
+            Told::Denied | Told::Gone => Level::Complete(closed(path, 0)),
+            Told::Stat(stat) => match list(services, name, session, path, stat, free_bytes).await? {
+                None => Level::Complete(closed(path, stat.num_children.unsigned_abs())),
+                Some(names) => {
+                    free_bytes -= names.memory_bytes();
+                    let next = ancestry.get(depth + 1);
+                    Level::Listed(path, next.map_or_else(|| Shown::asked(&names, query), |next| Shown::around(&names, next.name())))
+                }
+            },
+        });
+    }
+    let pages = levels.into_iter().rev().map(async |level| match level {
+        Level::Complete(page) => Ok(page),
+        Level::Listed(path, Shown { names, total, offset }) => {
+            Ok(ChildrenPage { path: path.clone(), children: session.children(path, &names).await?, total, offset })
         }
-        let Told::Stat(stat) = stat else { return Ok(closed(path, 0)) };
-        if stat.num_children > LONGEST_LIST {
-            return Ok(closed(path, stat.num_children.unsigned_abs()));
-        }
-        let names = match services.browsing.names.get(name, session, path, stat).await {
-            Ok(names) if names.sorted.rest().is_none() => names,
-            Ok(_) | Err(ReadError::NoAuth) => return Ok(closed(path, stat.num_children.unsigned_abs())),
-            Err(error) => return Err(error),
-        };
-        let shown = match ancestry.get(depth + 1) {
-            Some(next) => Shown::around(&names.sorted, next.name()),
-            None => Shown::asked(&names.sorted, query),
-        };
-        let children = session.children(path, &shown.names).await?;
-        Ok(ChildrenPage { path: path.clone(), children, total: shown.total, offset: shown.offset })
     });
-    try_join_all(levels).await
+    try_join_all(pages.collect::<Vec<_>>()).await
+}
+
+enum Level<'a> {
+    Complete(ChildrenPage),
+    /// The stats of its children are still to be read.
+    Listed(&'a ZnodePath, Shown),
+}
+
+/// Returns `None` if the list is too long, or an ACL hides it.
+async fn list(
+    services: &Services,
+    name: &EnsembleName,
+    session: &Session,
+    path: &ZnodePath,
+    stat: &Stat,
+    free_bytes: usize,
+) -> Result<Option<Arc<NameList>>, ReadError> {
+    if stat.num_children > LONGEST_LIST {
+        return Ok(None);
+    }
+    match services.browsing.names.get(name, session, path, stat, free_bytes.min(MAX_SHOWN_NAME_BYTES)).await {
+        Err(ReadError::NoAuth) => Ok(None),
+        listed => listed,
+    }
 }
 
 /// A level that one may only pass: of its children only those on the way to what may be read.

@@ -9,7 +9,11 @@ use app::model::{
     znode::ZnodePath,
 };
 
-use crate::{context::OpContext, service::Services, zk::znodes::Told};
+use crate::{
+    context::OpContext,
+    service::Services,
+    zk::znodes::{MAX_SHOWN_NAME_BYTES, Told},
+};
 
 /// What stands before the digits: Curator's locks (its LeaderSelector has one, too), its LeaderLatch, kazoo's locks and elections, Solr's elections.
 const RECIPES: [(&str, QueueKind); 4] =
@@ -23,8 +27,8 @@ impl Services {
     pub(super) async fn queue(&self, cx: &OpContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
         place(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
-        let names = self.browsing.names.get(name, &session, &page.path, &page.stat).await.ok()?;
-        let (kind, order) = first_in_order(names.sorted.iter())?;
+        let names = self.browsing.names.get(name, &session, &page.path, &page.stat, MAX_SHOWN_NAME_BYTES).await.ok()??;
+        let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
         let stats = session.stats(&first).await.ok()?;
         let mut places = Vec::with_capacity(first.len());
@@ -34,7 +38,7 @@ impl Services {
             places.push(QueuePlace { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
         self.name_clients(cx, name, &mut places).await;
-        Some(Queue { kind, places, total: names.sorted.len() as u64 })
+        Some(Queue { kind, places, total: names.len() as u64 })
     }
 }
 
