@@ -122,13 +122,16 @@ impl Services {
 }
 
 impl Tree {
+    fn relative(&self, path: &ZnodePath) -> String {
+        path.as_str().strip_prefix(self.root.as_str()).unwrap_or_default().trim_start_matches('/').to_owned()
+    }
+
     /// Takes what it came to, and goes on.
     async fn step(&mut self) -> Result<Option<(String, Step)>, Trouble> {
         let taken = self.next.take();
         while let Some(step) = self.walk.next(&self.session).await? {
             if is_compared(&self.root, &step) {
-                let below = step.path().as_str().strip_prefix(self.root.as_str()).unwrap_or_default().trim_start_matches('/').to_owned();
-                self.next = Some((below, step));
+                self.next = Some((self.relative(step.path()), step));
                 break;
             }
         }
@@ -152,6 +155,12 @@ pub(super) fn is_compared(root: &ZnodePath, step: &Step) -> bool {
 
 async fn piece(mut here: Tree, mut there: Tree, mut page: ComparePage) -> Result<ComparePage, Trouble> {
     let until = Instant::now() + PIECE;
+    // If an ACL has closed a branch since the last piece, the rest of it would look missing on that side.
+    let denied = [&here, &there].into_iter().filter_map(|tree| Some(tree.relative(tree.walk.denied_ancestor.as_ref()?)));
+    if let Some(highest) = denied.min_by_key(String::len) {
+        page.denied += 1;
+        tokio::try_join!(here.skip(&highest), there.skip(&highest))?;
+    }
     loop {
         let order = match (&here.next, &there.next) {
             (None, None) => return Ok(page),

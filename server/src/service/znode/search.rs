@@ -73,6 +73,7 @@ impl Services {
 
 async fn piece(session: &Session, mut walk: Walk, wanted: &Regex, mut page: FindPage) -> Result<FindPage, Trouble> {
     let until = Instant::now() + PIECE;
+    page.denied += u64::from(walk.denied_ancestor.is_some());
     while let Some(step) = walk.next(session).await? {
         let path = match step {
             Step::Denied(path) => {

@@ -194,6 +194,10 @@ async fn what_an_acl_hides_is_neither_called_missing_nor_the_same() {
     let trees = format!("compare?path={}&other={}", desk.at("/one"), desk.at("/two"));
     let page = desk.panel.get(&format!("{}/znodes/{trees}", desk.address)).await.text().await.unwrap();
     assert!(page.contains("ACLs hide 1 branch") && page.contains("0 differences in 1 znode"), "{page}");
+
+    desk.done("create", json!({ "path": desk.at("/one/a/c") })).await;
+    let resumed = desk.panel.get(&format!("{}/znodes/{trees}&after=a/b", desk.address)).await.text().await.unwrap();
+    assert!(resumed.contains("ACLs hide 1 branch") && resumed.contains("0 differences"), "{resumed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
