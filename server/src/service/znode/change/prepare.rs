@@ -99,14 +99,14 @@ pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Resu
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {
-            let mut found = copied(session, path, to).await?;
+            let mut found = copied(session, path, to, false).await?;
             found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
             let writes = creates(session, path, to, &mut found).await?;
             let about = json!({ "znode": path, "to": to, "znodes": writes.len() });
             (writes, to.clone(), false, about)
         }
         ZnodeChange::Move { to, .. } => {
-            let mut found = copied(session, path, to).await?;
+            let mut found = copied(session, path, to, true).await?;
             found.first().map_or(Ok(()), |top| check_czxid(path, seen, &top.stat))?;
             let mut writes = creates(session, path, to, &mut found).await?;
             let about = json!({ "znode": path, "to": to, "znodes": writes.len() });

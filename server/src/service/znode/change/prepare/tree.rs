@@ -20,20 +20,30 @@ pub const MAX_PATH_BYTES: usize = 16 << 20;
 
 /// Everything at and below a znode, parents first, without data.
 pub async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
-    read(session, path, most, None).await
+    read(session, path, most, false, |found| found.path.as_str().len()).await
 }
 
-/// The same with data, for a copy.
-pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath) -> Result<Vec<Found>, Trouble> {
+/// The same with data, for a copy. If `is_move`, the paths of the deletes count towards the limit as well.
+pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath, is_move: bool) -> Result<Vec<Found>, Trouble> {
     if from.holds(to) {
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
     }
-    read(session, from, MOST_COPIED, Some(to)).await
+    let held_bytes = |found: &Found| {
+        let source = found.path.as_str().len();
+        let target = to.as_str().len() + source - from.as_str().len();
+        found.bytes().len() + target + if is_move { 2 * source } else { source }
+    };
+    read(session, from, MOST_COPIED, true, held_bytes).await
 }
 
-/// Stops as soon as a limit is exceeded. Data is kept only for a copy.
-async fn read(session: &Session, path: &ZnodePath, most: usize, copy_to: Option<&ZnodePath>) -> Result<Vec<Found>, Trouble> {
-    let keeps_data = copy_to.is_some();
+/// Stops as soon as a limit is exceeded.
+async fn read(
+    session: &Session,
+    path: &ZnodePath,
+    most: usize,
+    keeps_data: bool,
+    held_bytes: impl Fn(&Found) -> usize,
+) -> Result<Vec<Found>, Trouble> {
     let most_bytes = if keeps_data { MOST_BYTES } else { MAX_PATH_BYTES };
     let (mut walk, mut found, mut bytes) = (Walk::from(path), Vec::new(), 0);
     while let Some(step) = walk.next(session).await? {
@@ -42,9 +52,7 @@ async fn read(session: &Session, path: &ZnodePath, most: usize, copy_to: Option<
             Step::Found(one) => Found { data: None, ..one },
             Step::Denied(path) => return Err(Trouble::Denied(path)),
         };
-        bytes += one.path.as_str().len() + one.bytes().len();
-        // A move also holds the path of the copy, and that of the delete.
-        bytes += copy_to.map_or(0, |to| to.as_str().len() + 2 * one.path.as_str().len());
+        bytes += held_bytes(&one);
         if found.len() + 1 + one.stat.num_children.unsigned_abs() as usize > most {
             return Err(Trouble::blocked(path, ZnodeObstacle::TooMany { most: most as u64 }));
         }
