@@ -46,7 +46,7 @@ fn row(record: &StepRecord, about_s: u16, now: Timestamp) -> impl IntoView + use
     };
     let said = match record.state {
         StepState::Waiting => EitherOf3::A((words().plan.step_note)(&record.step)),
-        StepState::Done if record.checks.len() > 1 => EitherOf3::B(held(record)),
+        StepState::Done if record.checks.len() > 1 && record.checks.iter().all(|check| check.met) => EitherOf3::B(held(record)),
         _ => EitherOf3::C(evidence(record)),
     };
     view! {

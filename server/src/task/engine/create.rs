@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use app::model::{
     driver::DriverKind,
-    operation::{Condition, Trouble},
+    operation::{Check, Condition, Trouble},
     plan::Intent,
 };
 use tokio::time::{Instant, sleep};
@@ -40,7 +40,7 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
 pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
     let steady_s = run.services.config.operation.steady_s;
     let ours = is_ours(run);
-    adopt_record(run, voters).await?;
+    let refused_record = adopt_record(run, voters).await?;
     run.until(steady_s, |look| {
         let pods = look.status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
         let mut checks = vec![check(Condition::PodsStarted, pods as u16 >= voters, format!("{pods} of {voters}"), look.at)];
@@ -49,6 +49,7 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
         checks
     })
     .await?;
+    run.progress.steps[run.at].checks.extend(refused_record);
     if !ours {
         return Ok(());
     }
@@ -57,10 +58,12 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
 }
 
 /// Tells pravega's operator that its record exists in the data that is taken over, and sets that record to the new size.
-async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
-    let Intent::Create(spec) = &run.plan.intent else { return Ok(()) };
+///
+/// Returns an unmet check if the members refuse the write. The step goes on, because waiting wouldn't help and the ensemble serves.
+async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, Halt> {
+    let Intent::Create(spec) = &run.plan.intent else { return Ok(None) };
     if !spec.takes_over || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
-        return Ok(());
+        return Ok(None);
     }
     let (cluster, name) = (run.cluster()?, run.name.clone());
     while !run.answered(|| cluster.note_root(&name.namespace, &name.name)).await? && Instant::now() < run.deadline {
@@ -72,14 +75,14 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
         let through = run.services.hosts_of(&name).await;
         let addresses: Vec<_> = through.hosts.iter().map(|host| host.address).collect();
         let written = async { SuperUser::anybody(&addresses).await?.record_size(&name.name, voters).await }.await;
-        let Err(error) = written else { return Ok(()) };
+        let Err(error) = written else { return Ok(None) };
+        let evidence = format!("/zookeeper-operator/{} CLUSTER_SIZE={voters}: {}", name.name, error.word());
+        let unmet = check(Condition::OwnerCaughtUp, false, evidence, run.services.clock.now());
         if matches!(error, ReconfigError::NoAuth) {
-            // Waiting wouldn't help, and the ensemble serves.
             warn!(ensemble = %name, voters, "could not set the operator's CLUSTER_SIZE: the members require sign-in or an ACL refuses");
-            return Ok(());
+            return Ok(Some(unmet));
         }
-        let evidence = format!("CLUSTER_SIZE: {}", error.word());
-        run.keep(vec![check(Condition::OwnerCaughtUp, false, evidence, run.services.clock.now())]).await?;
+        run.keep(vec![unmet]).await?;
         run.in_time(Condition::OwnerCaughtUp)?;
         run.pause().await?;
     }
