@@ -51,6 +51,15 @@ test.describe('lost', () => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
   });
 
+  test('a page whose own part fails to load works as it does without scripts', async ({ page }) => {
+    await page.route('**/pkg/split_ensemble.wasm', (route) => route.abort());
+    await page.goto('/operations', { waitUntil: 'networkidle' });
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Operations');
+    await page.getByRole('link', { name: 'Audit' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
+    await hydrated(page);
+  });
+
   test('a fleet that does not come says why', async ({ page }) => {
     await page.goto('/');
     await hydrated(page);

@@ -65,16 +65,22 @@ apart! {
 }
 
 impl Page {
-    /// With its words.
-    async fn load(self) -> Draw {
+    /// Loads the page's code and its words.
+    async fn load(self) -> Option<Draw> {
         let (program, has_words) = join(self.program(), async { self == Self::Fleet || load_for_pages().await }).await;
-        program.ok().filter(|_| has_words).unwrap_or(not_loaded)
+        program.ok().filter(|_| has_words)
     }
 }
 
 impl ChooseView for Page {
     async fn choose(self) -> AnyView {
-        let page = (self.load().await)();
+        let page = match self.load().await {
+            Some(draw) => draw(),
+            // Hydrating the server's page with another view would panic. It stays as it is, and works as it does without scripts.
+            #[cfg(feature = "hydrate")]
+            None if crate::state::Early::is_active() => std::future::pending().await,
+            None => not_loaded(),
+        };
         if self != Self::Fleet {
             arrive_late();
         }
