@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use app::model::backup::BackupState;
 use flate2::{Compression, write::GzEncoder};
 use reqwest::RequestBuilder;
 use serde_json::json;
@@ -84,7 +85,13 @@ async fn no_request_adds_more_than_64_mb() {
     let empty_znodes = format!(r#"{{"reason":"x","znodes":[{}{{"path":"/a"}}]}}"#, r#"{"path":"/a"},"#.repeat(800_000));
     let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/t")))).await;
     assert_eq!(exported, 3_102);
-    let cases: [(&str, RequestBuilder, u16); 9] = [
+    back_up_within_the_cap(&database, &ensemble, 3_103).await;
+    let largest_import: Vec<_> = (0..11).map(|n| json!({ "path": format!("/imported{n}"), "text": "x".repeat(1_000_000) })).collect();
+    let acl = json!({ "path": "/t", "version": 0, "acl": ["world:anyone:cdrwa", "ip:10.0.0.1:r"], "below": 3_102, "reason": "x" });
+    let cases: [(&str, RequestBuilder, u16); 12] = [
+        ("import", post("znode/import", json!({ "znodes": largest_import, "reason": "x" })), 200),
+        ("ACL of a subtree", post("znode/acl", acl), 200),
+        ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
         ("search", editor.ask("GET", &at("znode/find?path=/t&text=needle")), 200),
         ("compare", editor.ask("GET", &at("znode/compare?path=/t&other=/t/c")), 200),
         ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
@@ -111,6 +118,19 @@ async fn no_request_adds_more_than_64_mb() {
         assert!(status != 303 || TestPanel::leads_to(&answer).contains("problem="), "{name}: {}", TestPanel::leads_to(&answer));
         assert_eq!(status, expected, "{name}: {:.500}", answer.text().await.unwrap());
     }
+}
+
+/// Starts a replica that has a folder for backups, and waits for its first.
+async fn back_up_within_the_cap(database: &TestDatabase, ensemble: &TestEnsemble, znodes: u64) {
+    let folder = tempfile::tempdir().unwrap();
+    let variables = [("MENAGERIE_BACKUP__FOLDER", folder.path().display().to_string())];
+    let process = PanelProcess::start_among(&database.url(), &ensemble.cluster(), &variables);
+    process.address().await;
+    let newest = async || database.store.backups(&ensemble.name()).await.unwrap().into_iter().next();
+    let ended = until("a backup ends", 300, async || newest().await.is_some_and(|backup| backup.state.key() != "running"));
+    process.adding_at_most(MAX_ADDED_KB, "backup", ended).await;
+    let backup = newest().await.unwrap();
+    assert_eq!((backup.state, backup.znodes), (BackupState::Done, znodes));
 }
 
 /// Reads a long answer without keeping it.
