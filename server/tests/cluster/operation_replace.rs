@@ -46,16 +46,14 @@ async fn lost(services: &Services, name: &EnsembleName, myid: MyId) {
 }
 
 /// Replaces the member, and sees that only that one is another one, and that it has the data.
-async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, quorum: Quorum) {
+async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, claims: &str, quorum: Quorum) {
     let name = ensemble.name();
     let place = usize::from(myid) - 1;
     let claim = format!("data-zk-{place}");
     let (pods, volume) = (ensemble.pod_uids().await, uid_of_claim(ensemble, &claim).await);
     let plan = planned(services, &name, &Intent::Replace { myid }).await;
     assert!(
-        plan.guards.iter().any(
-            |guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(named), .. } if named.split(", ").next() == Some(&claim))
-        ),
+        plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(named), .. } if named == claims)),
         "{:?}",
         plan.guards
     );
@@ -91,8 +89,8 @@ async fn of_five_two_that_cannot_load_their_database_are_replaced_one_after_the_
     }
     let wrong = services.request_typed(&admin(), &name, Intent::Replace { myid: 2 }, "zk", "gone", None).await.unwrap_err().kind;
     assert!(matches!(wrong, AppError::Invalid { .. }), "the name of its pod is typed: {wrong:?}");
-    filled(services, &ensemble, 2, Quorum { voters: 5, serving: 4 }).await;
-    filled(services, &ensemble, 5, Quorum { voters: 5, serving: 5 }).await;
+    filled(services, &ensemble, 2, "data-zk-1", Quorum { voters: 5, serving: 4 }).await;
+    filled(services, &ensemble, 5, "data-zk-4", Quorum { voters: 5, serving: 5 }).await;
     let accepted = writer.accepted();
     drop(writer);
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
@@ -119,7 +117,7 @@ async fn a_lost_member_of_pravegas_operator_is_replaced_and_holds_all_znodes() {
     let _writer = Writer::start(&ensemble.client_address().await).await;
     broken(&ensemble, "zk-1");
     lost(services, &name, 2).await;
-    filled(services, &ensemble, 2, Quorum { voters: 3, serving: 3 }).await;
+    filled(services, &ensemble, 2, "data-zk-1", Quorum { voters: 3, serving: 3 }).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -134,7 +132,7 @@ async fn replace_renews_both_volumes_of_a_member() {
     let before = log_claims().await;
     broken(&ensemble, "zk-1");
     lost(services, &name, 2).await;
-    filled(services, &ensemble, 2, Quorum { voters: 3, serving: 3 }).await;
+    filled(services, &ensemble, 2, "data-zk-1, log-zk-1", Quorum { voters: 3, serving: 3 }).await;
     let after = log_claims().await;
     assert!(after[0] == before[0] && after[1] != before[1], "{before:?} became {after:?}");
 }

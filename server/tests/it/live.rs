@@ -39,8 +39,10 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
     let (healed, _) = reader.until(&name, "it heals", |status| status.health == Health::Serves).await;
 
     let since = Timestamp::from_ms(healed.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at.ms()).max().unwrap());
-    let mut serving = healed;
+    let (mut serving, mut attempts) = (healed, 0);
     let headless = loop {
+        attempts += 1;
+        assert!(attempts <= 5, "each time a member was unreachable as well");
         kill(&members, &pod_that(&serving, MemberState::Leader)).await;
         let (headless, took) = reader.until(&name, "the leader's loss shows", |status| status.leader.is_none()).await;
         println!("the leader's loss showed after {took:?}");

@@ -117,13 +117,20 @@ async fn command_succeeds_if_a_consumer_empties_the_parent_between_two_batches()
 #[tokio::test(flavor = "multi_thread")]
 async fn command_stops_if_every_batch_meets_a_child_that_keeps_changing() {
     let desk = Desk::new("clear-stuck").await;
-    desk.kazoo(&["for name in ['busy', 'later']: zk.create(f'{root}/q/{name}', makepath=True)"]).await;
-    let (worker, busy) = (desk.other().await, desk.at("/q/busy"));
-    worker.sync("/").await.unwrap();
-    let working = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
-    let (code, output) = desk.command("clear", &[&desk.at("/q"), "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
-    working.abort();
     // On a busy machine the worker may pause for a whole batch, and then lose its znode.
-    let has_finished = code == 0 && output.starts_with("deleted 2 children");
-    assert!(has_finished || (code == 1 && output.contains("clients keep changing")), "{code}: {output}");
+    for attempt in 0..5 {
+        let parent = desk.at(&format!("/{attempt}/q"));
+        desk.kazoo(&[&format!("for name in ['busy', 'later']: zk.create(f'{parent}/{{name}}', makepath=True)")]).await;
+        let (worker, busy) = (desk.other().await, format!("{parent}/busy"));
+        worker.sync("/").await.unwrap();
+        let working = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
+        let (code, output) = desk.command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
+        working.abort();
+        if code != 0 {
+            assert!(code == 1 && output.contains("clients keep changing"), "{code}: {output}");
+            return;
+        }
+        assert!(output.starts_with("deleted 2 children"), "{output}");
+    }
+    panic!("the command never stopped");
 }
