@@ -101,3 +101,23 @@ async fn takeover_after_scale_down_uses_last_size_and_corrects_record() {
     succeeded(&make(services, &CreateForm { kept: "yes".into(), ..form }, "ZookeeperCluster").await);
     assert_eq!(connect().await.get_data(RECORD).await.unwrap().0, b"CLUSTER_SIZE=3");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn takeover_shows_a_size_record_that_members_refuse() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
+    let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    let form = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&name, 1) };
+    succeeded(&make(services, &form, "ZookeeperCluster").await);
+    serves(services, &name).await;
+    let client = connector().connect(&ensemble.client_address().await).await.expect("a session");
+    client.set_acl("/zookeeper-operator/zk", &Acls::anyone_read(), None).await.unwrap();
+    drop(client);
+    left_by_deletion(services, &ensemble, &form, 1).await;
+
+    let operation = make(services, &CreateForm { kept: "yes".into(), ..form }, "ZookeeperCluster").await;
+    succeeded(&operation);
+    let unmet = operation.steps.iter().flat_map(|step| &step.checks).filter(|check| !check.met);
+    assert_eq!(Vec::from_iter(unmet.map(|check| check.evidence.as_str())), ["/zookeeper-operator/zk CLUSTER_SIZE=1: NoAuth"]);
+}
