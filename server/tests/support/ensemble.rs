@@ -9,7 +9,7 @@ use k8s_openapi::api::{
 };
 use kube::{
     Api, Client, Config,
-    api::{DeleteParams, PostParams},
+    api::PostParams,
     config::{KubeConfigOptions, Kubeconfig},
 };
 use serde_json::{Value, json};
@@ -206,10 +206,7 @@ impl Drop for TestEnsemble {
             let logs = if crate::TIER == Tier::Node { node::last_words } else { loopback::log_tails };
             eprintln!("{}", logs(&self.namespace));
         }
-        // Not by the test's own client, whose runtime ends with the test: what stayed would take the node's time from the others.
-        let delete = async { Api::<Namespace>::all(members::kube().await).delete(&self.namespace, &DeleteParams::default()).await };
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-        std::thread::scope(|scope| drop(scope.spawn(move || drop(runtime.block_on(delete))).join()));
+        members::delete_namespace_blocking(&self.namespace);
     }
 }
 

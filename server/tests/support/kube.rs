@@ -53,6 +53,16 @@ pub async fn watched(kubeconfig: PathBuf, route: Route, namespace: Option<&str>)
     (cluster, watching)
 }
 
+impl Drop for Site {
+    fn drop(&mut self) {
+        self.watching.abort();
+        // The pods of a failed test would take the node's time from the others.
+        if std::thread::panicking() {
+            members::delete_namespace_blocking(&self.namespace);
+        }
+    }
+}
+
 impl Site {
     /// Seen by a panel that looks after this namespace alone.
     pub async fn new(route: Route) -> Self {
@@ -103,7 +113,6 @@ impl Site {
 
     /// Takes the namespace with everything in it away.
     pub async fn remove(self) {
-        self.watching.abort();
         Api::<Namespace>::all(self.client.clone()).delete(&self.namespace, &DeleteParams::default()).await.unwrap();
     }
 

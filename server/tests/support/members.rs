@@ -41,6 +41,13 @@ pub async fn kube() -> Client {
     Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
 }
 
+/// Deletes a namespace from `drop`, where the test's own runtime may be ending.
+pub fn delete_namespace_blocking(namespace: &str) {
+    let delete = async { Api::<Namespace>::all(kube().await).delete(namespace, &DeleteParams::default()).await };
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    std::thread::scope(|scope| drop(scope.spawn(move || drop(runtime.block_on(delete))).join()));
+}
+
 impl Members {
     /// Starts that many members and waits until all of them serve.
     pub async fn start(name: &str, count: u16, version: &str) -> Self {
