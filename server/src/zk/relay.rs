@@ -6,6 +6,7 @@
 //!   a [`DataBudget`] is left out, while the stat keeps its length. Names of children beyond it become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
 
+mod frame;
 mod listing;
 
 use std::{
@@ -17,13 +18,16 @@ use std::{
 
 use regex::bytes::{NoExpand, Regex};
 use tokio::{
-    io::{AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink},
+    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
     net::{TcpListener, TcpStream},
 };
 use tokio_util::task::AbortOnDropHandle;
 use zookeeper_client::Stat;
 
-use self::listing::{Listings, OnName};
+use self::{
+    frame::Frame,
+    listing::{Listings, OnName},
+};
 
 /// Operation codes of `ZooDefs.OpCode`.
 const GET_DATA: i32 = 4;
@@ -33,11 +37,9 @@ const MULTI_READ: i32 = 22;
 const ERROR: i32 = -1;
 /// The length that jute writes for null.
 const NULL: i32 = -1;
-/// A reply starts with xid, zxid and error code; each result in a multi with operation, end flag and error code.
+/// A reply starts with xid, zxid and error code.
 const REPLY_HEADER_BYTES: usize = 16;
-const MULTI_HEADER_BYTES: usize = 9;
 const STAT_BYTES: usize = 68;
-const DATA_LENGTH_IN_STAT: usize = 52;
 /// Far above any request of Menagerie's.
 const MAX_REQUEST_BYTES: usize = 32 << 20;
 const BUFFER_BYTES: usize = 64 << 10;
@@ -200,93 +202,6 @@ async fn forward_replies(
         }
         if !has_whole_frame(from.buffer()) {
             to.flush().await?;
-        }
-    }
-}
-
-/// The rest of a reply, as it streams through.
-struct Frame<R, W> {
-    from: R,
-    to: W,
-}
-
-impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    /// Passes the reply to a read, as far as it fits a [`DataBudget`]. One below that size keeps its length.
-    async fn pass_limited(&mut self, operation: i32) -> io::Result<()> {
-        let mut budget = DataBudget::default();
-        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
-        match operation {
-            // An error has no body.
-            _ if int_at(&header, 8) != Some(0) => {}
-            GET_DATA => self.pass_data_and_stat(&mut budget).await?,
-            GET_CHILDREN => self.pass_names(&mut budget).await?,
-            _ => self.pass_results(&mut budget).await?,
-        }
-        self.pass(u64::MAX).await
-    }
-
-    async fn pass_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
-        loop {
-            let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
-            match int_at(&header, 0) {
-                _ if header[4] != 0 => return Ok(()),
-                Some(GET_DATA) => self.pass_data_and_stat(budget).await?,
-                Some(GET_CHILDREN) => self.pass_names(budget).await?,
-                Some(ERROR) => drop(self.pass_array::<4>().await?),
-                _ => return Err(io::ErrorKind::InvalidData.into()),
-            }
-        }
-    }
-
-    async fn pass_names(&mut self, budget: &mut DataBudget) -> io::Result<()> {
-        for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
-            self.pass_buffer(budget).await?;
-        }
-        Ok(())
-    }
-
-    async fn pass_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
-        let length = self.pass_buffer(budget).await?;
-        let mut stat = [0; STAT_BYTES];
-        self.from.read_exact(&mut stat).await?;
-        if length == NULL {
-            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
-        }
-        self.to.write_all(&stat).await
-    }
-
-    /// Passes a length and that many bytes, or an empty buffer if they don't fit. Returns the real length.
-    async fn pass_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
-        let length = self.from.read_i32().await?;
-        let bytes = u64::try_from(length).unwrap_or(0);
-        if budget.admits(length) {
-            self.to.write_i32(length).await?;
-            self.pass(bytes).await?;
-        } else {
-            self.to.write_i32(0).await?;
-            copy_buf(&mut (&mut self.from).take(bytes), &mut sink()).await?;
-        }
-        Ok(length)
-    }
-
-    async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
-        let mut bytes = [0; N];
-        self.from.read_exact(&mut bytes).await?;
-        self.to.write_all(&bytes).await?;
-        Ok(bytes)
-    }
-
-    /// Passes that many bytes, or what is left. Unlike `copy_buf`, it doesn't flush.
-    async fn pass(&mut self, bytes: u64) -> io::Result<()> {
-        let mut from = (&mut self.from).take(bytes);
-        loop {
-            let available = from.fill_buf().await?;
-            if available.is_empty() {
-                return Ok(());
-            }
-            let length = available.len();
-            self.to.write_all(available).await?;
-            from.consume(length);
         }
     }
 }

@@ -1,0 +1,98 @@
+//! The body of a reply, parsed as it streams through: null data is marked, and data beyond the budget is left out.
+
+use std::io;
+
+use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, copy_buf, sink};
+
+use super::{DataBudget, ERROR, GET_CHILDREN, GET_DATA, NULL, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
+
+/// Each result in a multi starts with operation, end flag and error code.
+const MULTI_HEADER_BYTES: usize = 9;
+const DATA_LENGTH_IN_STAT: usize = 52;
+
+/// The rest of a reply, as it streams through.
+pub struct Frame<R, W> {
+    pub from: R,
+    pub to: W,
+}
+
+impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
+    /// Passes the reply to a read, as far as it fits a [`DataBudget`]. One below that size keeps its length.
+    pub async fn pass_limited(&mut self, operation: i32) -> io::Result<()> {
+        let mut budget = DataBudget::default();
+        let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
+        match operation {
+            // An error has no body.
+            _ if int_at(&header, 8) != Some(0) => {}
+            GET_DATA => self.pass_data_and_stat(&mut budget).await?,
+            GET_CHILDREN => self.pass_names(&mut budget).await?,
+            _ => self.pass_results(&mut budget).await?,
+        }
+        self.pass(u64::MAX).await
+    }
+
+    async fn pass_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        loop {
+            let header = self.pass_array::<MULTI_HEADER_BYTES>().await?;
+            match int_at(&header, 0) {
+                _ if header[4] != 0 => return Ok(()),
+                Some(GET_DATA) => self.pass_data_and_stat(budget).await?,
+                Some(GET_CHILDREN) => self.pass_names(budget).await?,
+                Some(ERROR) => drop(self.pass_array::<4>().await?),
+                _ => return Err(io::ErrorKind::InvalidData.into()),
+            }
+        }
+    }
+
+    async fn pass_names(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        for _ in 0..i32::from_be_bytes(self.pass_array().await?) {
+            self.pass_buffer(budget).await?;
+        }
+        Ok(())
+    }
+
+    async fn pass_data_and_stat(&mut self, budget: &mut DataBudget) -> io::Result<()> {
+        let length = self.pass_buffer(budget).await?;
+        let mut stat = [0; STAT_BYTES];
+        self.from.read_exact(&mut stat).await?;
+        if length == NULL {
+            stat[DATA_LENGTH_IN_STAT..][..4].copy_from_slice(&NULL.to_be_bytes());
+        }
+        self.to.write_all(&stat).await
+    }
+
+    /// Passes a length and that many bytes, or an empty buffer if they don't fit. Returns the real length.
+    async fn pass_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
+        let length = self.from.read_i32().await?;
+        let bytes = u64::try_from(length).unwrap_or(0);
+        if budget.admits(length) {
+            self.to.write_i32(length).await?;
+            self.pass(bytes).await?;
+        } else {
+            self.to.write_i32(0).await?;
+            copy_buf(&mut (&mut self.from).take(bytes), &mut sink()).await?;
+        }
+        Ok(length)
+    }
+
+    async fn pass_array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
+        let mut bytes = [0; N];
+        self.from.read_exact(&mut bytes).await?;
+        self.to.write_all(&bytes).await?;
+        Ok(bytes)
+    }
+
+    /// Passes that many bytes, or what is left. Unlike `copy_buf`, it doesn't flush.
+    pub async fn pass(&mut self, bytes: u64) -> io::Result<()> {
+        let mut from = (&mut self.from).take(bytes);
+        loop {
+            let available = from.fill_buf().await?;
+            if available.is_empty() {
+                return Ok(());
+            }
+            let length = available.len();
+            self.to.write_all(available).await?;
+            from.consume(length);
+        }
+    }
+}
