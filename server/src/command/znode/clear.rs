@@ -24,13 +24,16 @@ pub async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64
     while remaining > 0 && deleted < limit {
         body["batch"] = batch.min(limit - deleted).into();
         let answer = match remote.post(&below(&at.ensemble, &["znode", "clear"])?, &[], &body).await {
-            // Consumers took the rest since the last batch.
-            Err(Failure::Refused(problem)) if problem["skipped"].as_u64().is_some_and(|skipped| has_begun || skipped == 0) => {
-                skipped = problem["skipped"].as_u64().unwrap_or_default();
-                remaining = 0;
-                break;
-            }
-            answer => answer?,
+            Ok(answer) => answer,
+            Err(failure) => match skipped_when_nothing_is_left(&failure) {
+                // Consumers took the rest since the last batch.
+                Some(count) if has_begun || count == 0 => {
+                    skipped = count;
+                    remaining = 0;
+                    break;
+                }
+                _ => return Err(failure),
+            },
         };
         has_begun = true;
         let count = |key: &str| answer["cleared"][key].as_u64().unwrap_or_default();
@@ -47,4 +50,8 @@ pub async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64
     }
     let totals = json!({ "deleted": deleted, "skipped": skipped, "remaining": remaining });
     show(out, &totals, |_| format!("deleted {deleted} children, skipped {skipped}, {remaining} left"))
+}
+
+fn skipped_when_nothing_is_left(failure: &Failure) -> Option<u64> {
+    if let Failure::Refused(problem) = failure { problem["skipped"].as_u64() } else { None }
 }

@@ -69,33 +69,35 @@ impl Measuring<'_> {
 
     /// Lists parents in one request, and samples at most `each` children of each.
     async fn list(&mut self, parents: &[Parent], each: usize) -> Result<Vec<Sampler>, ReadError> {
-        let replies = match parents {
-            // It may have millions.
-            [_] => vec![Reply::OmittedNames],
-            _ => {
-                let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
-                self.session.read_many(&reads, AT_ONCE).await?
-            }
-        };
+        if let [(parent, _)] = parents {
+            return Ok(Vec::from_iter(self.list_alone(parent, each).await?));
+        }
+        let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
         let mut samplers = Vec::new();
-        for ((parent, _), reply) in parents.iter().zip(replies) {
-            let mut sampler = Sampler::new(parent, each);
+        for ((parent, _), reply) in parents.iter().zip(self.session.read_many(&reads, AT_ONCE).await?) {
             match reply {
                 Reply::Answer(Answer::Children(names)) => {
+                    let mut sampler = Sampler::new(parent, each);
                     names.iter().for_each(|name| sampler.add(name));
                     samplers.push(sampler);
                 }
-                Reply::OmittedNames => match self.session.list_into(&parent.path, sampler).await {
-                    Ok((sampler, _)) => samplers.push(sampler),
-                    Err(ReadError::NoAuth) => self.tally.is_partial = true,
-                    Err(ReadError::NoNode) => {}
-                    Err(error) => return Err(error),
-                },
+                Reply::OmittedNames => samplers.extend(self.list_alone(parent, each).await?),
                 Reply::Answer(Answer::Denied) => self.tally.is_partial = true,
                 Reply::Answer(Answer::Gone | Answer::Data(..)) | Reply::Omitted(_) => {}
             }
         }
         Ok(samplers)
+    }
+
+    /// Samples the children of a parent that may have millions.
+    async fn list_alone(&mut self, parent: &Sampled, each: usize) -> Result<Option<Sampler>, ReadError> {
+        match self.session.list_into(&parent.path, Sampler::new(parent, each)).await {
+            Ok((sampler, _)) => return Ok(Some(sampler)),
+            Err(ReadError::NoAuth) => self.tally.is_partial = true,
+            Err(ReadError::NoNode) => {}
+            Err(error) => return Err(error),
+        }
+        Ok(None)
     }
 
     /// Counts a level, and answers the parents in it.
