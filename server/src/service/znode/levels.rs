@@ -22,6 +22,8 @@ const PAGE: usize = CHILDREN_PAGE as usize;
 const LONGEST_LIST: i32 = 500_000;
 /// The memory for the names of all levels. The selected znode gets its share first, then its parent, and so on.
 const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
+/// The paths of the children that are shown, which are copied into requests and links. A page below the longest path fits.
+const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
 
 /// Reads every level. `stats` are those of `ancestry`, just read; `reach` are the paths below which whoever asks may read.
 pub async fn read(
@@ -32,6 +34,7 @@ pub async fn read(
     query: &ZnodeQuery,
 ) -> Result<Vec<ChildrenPage>, ReadError> {
     let mut free_bytes = MAX_NAME_BYTES;
+    let mut free_path_bytes = MAX_SHOWN_PATH_BYTES;
     let mut levels = Vec::with_capacity(ancestry.len());
     for (depth, (path, stat)) in ancestry.iter().zip(stats).enumerate().rev() {
         levels.push(match stat {
@@ -42,7 +45,14 @@ pub async fn read(
                 Some(names) => {
                     free_bytes -= names.memory_bytes();
                     let next = ancestry.get(depth + 1);
-                    Level::Listed(path, next.map_or_else(|| Shown::asked(&names, query), |next| Shown::around(&names, next.name())))
+                    let shown = next.map_or_else(|| Shown::asked(&names, query), |next| Shown::around(&names, next.name()));
+                    let path_bytes: usize = shown.names.iter().map(|child| path.as_str().len() + child.len()).sum();
+                    if path_bytes <= free_path_bytes {
+                        free_path_bytes -= path_bytes;
+                        Level::Listed(path, shown)
+                    } else {
+                        Level::Complete(closed(path, shown.total))
+                    }
                 }
             },
         });

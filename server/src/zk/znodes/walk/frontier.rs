@@ -23,6 +23,10 @@ const NAMES_A_READ: usize = 16;
 const LISTED_ALONE: usize = 10_000;
 /// Behind so many bytes that wait for their turn nothing more is read, and large data that was read earlier is dropped.
 const AHEAD: usize = 4 << 20;
+/// Once so many bytes wait in all, as the small znodes of many levels can, rounds shrink to a few reads.
+const MAX_HELD_BYTES: usize = 12 << 20;
+/// The paths of one round, which are copied into its requests.
+const MAX_ROUND_PATH_BYTES: usize = 512 << 10;
 const MIN_DROPPED_BYTES: usize = 1_000;
 /// The names that a walk holds, of all parents together. It exceeds the limit of one list.
 const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
@@ -68,7 +72,7 @@ impl Slot {
     fn held_bytes(&self) -> usize {
         match self {
             Slot::Known(Step::Found(found)) => size_of::<Slot>() + found.path.as_str().len() + found.bytes().len(),
-            Slot::Known(Step::Denied(_)) => size_of::<Slot>(),
+            Slot::Known(Step::Denied(path)) | Slot::WithoutData(path, _) => size_of::<Slot>() + path.as_str().len(),
             _ => 0,
         }
     }
@@ -158,7 +162,12 @@ impl Frontier {
         let round = self.rounds;
         let mut reads = Vec::new();
         let (mut ahead, mut expected_bytes, mut index) = (0, 0, 0);
+        if self.slots.iter().map(Slot::held_bytes).sum::<usize>() > MAX_HELD_BYTES {
+            left = left.min(SAMPLE);
+        }
+        let mut path_bytes = 0;
         while left > 0
+            && path_bytes < MAX_ROUND_PATH_BYTES
             && ahead < AHEAD
             && let Some(slot) = self.slots.get_mut(index)
         {
@@ -174,6 +183,7 @@ impl Frontier {
                 Slot::WithoutData(path, bytes) => {
                     left -= 1;
                     expected_bytes += *bytes;
+                    path_bytes += path.as_str().len();
                     reads.push(Read::Data(path.clone()));
                     *slot = Slot::AskedAgain(round);
                 }
@@ -185,12 +195,13 @@ impl Frontier {
                 }
                 Slot::Unlisted(path, children) => {
                     left = left.saturating_sub(1 + *children / NAMES_A_READ);
+                    path_bytes += path.as_str().len();
                     reads.push(Read::Children(path.clone()));
                     *slot = Slot::Asked { round, reads: 1 };
                 }
                 Slot::Unread { parent, names, next, size } => {
                     let unread = names.len() - *next;
-                    let taken = if let ChildSize::Bytes(bytes) = *size {
+                    let wanted = if let ChildSize::Bytes(bytes) = *size {
                         let taken = left.min(unread).min(free_bytes.checked_div(bytes).unwrap_or(left).max(1));
                         expected_bytes += taken * bytes;
                         taken
@@ -198,8 +209,16 @@ impl Frontier {
                         *size = ChildSize::Sampling;
                         left.min(SAMPLE)
                     };
+                    let mut taken = 0;
+                    for path in names.range(*next..*next + wanted).map(|name| parent.child(name)) {
+                        taken += 1;
+                        path_bytes += path.as_str().len();
+                        reads.push(Read::Data(path));
+                        if path_bytes >= MAX_ROUND_PATH_BYTES {
+                            break;
+                        }
+                    }
                     left -= taken;
-                    reads.extend(names.range(*next..*next + taken).map(|name| Read::Data(parent.child(name))));
                     *next += taken;
                     let asked = Slot::Asked { round, reads: taken };
                     if taken < unread { self.slots.insert(index, asked) } else { *slot = asked }

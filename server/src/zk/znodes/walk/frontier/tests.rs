@@ -131,3 +131,17 @@ fn wide_parents_on_one_path_share_the_memory_for_names() {
         assert!(walked.most_name_bytes <= MAX_NAME_BYTES, "{} bytes", walked.most_name_bytes);
     }
 }
+
+#[test]
+fn long_paths_and_many_levels_of_small_znodes_hold_little() {
+    let below_long_path = |path: &ZnodePath| [1, 3_000, 0][path.depth()];
+    let long_first = |index: usize| if index == 0 { "x".repeat(30_000) } else { index.to_string() };
+    let walked = walk_tree(below_long_path, long_first, |_| 0, 3);
+    assert_eq!(walked.paths.len(), 3_002);
+    assert!(walked.most_bytes <= 2 * MAX_ROUND_PATH_BYTES, "{} bytes", walked.most_bytes);
+
+    let chain = |path: &ZnodePath| if path.depth() < 60 && matches!(path.name(), "" | "0") { 500 } else { 0 };
+    let walked = walk_tree(chain, |index| index.to_string(), |_| 990, 3);
+    assert_eq!(walked.paths.len(), 30_001);
+    assert!(walked.most_bytes <= MAX_HELD_BYTES + MAX_REPLY_DATA_BYTES, "{} bytes", walked.most_bytes);
+}
