@@ -187,6 +187,13 @@ fn parse(path: &str) -> Result<ZnodePath> {
     })
 }
 
+/// Parses the path at which a walk goes on. The walk produced it, so it may be deeper or longer than a path that people can open.
+fn parse_cursor(path: &str) -> Result<ZnodePath> {
+    ZnodePath::parse(path).map_err(|fault| {
+        Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not read the path to continue after")
+    })
+}
+
 async fn data(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQuery) -> Result<Option<DataView>, ReadError> {
     if stat.data_length.unsigned_abs() as usize > MOST_BYTES {
         return Ok(Some(view::untold(stat.data_length.unsigned_abs().into())));

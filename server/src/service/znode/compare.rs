@@ -14,7 +14,7 @@ use app::{
 };
 use tokio::time::Instant;
 
-use super::{Imported, Record, Trouble, change::blocked, is_of_clients, parse};
+use super::{Imported, Record, Trouble, change::blocked, is_of_clients, parse, parse_cursor};
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -68,8 +68,8 @@ impl Services {
         if *name == with && path == other {
             return Ok(page);
         }
-        let here = self.tree(cx, name, &path, &query.after).await.map_err(|trouble| trouble.into_error(name, &path))?;
-        let there = self.tree(cx, &with, &other, &query.after).await.map_err(|trouble| trouble.into_error(&with, &other))?;
+        let here = self.tree(cx, name, &path, &query.after).await?;
+        let there = self.tree(cx, &with, &other, &query.after).await?;
         piece(here, there, page).await.map_err(|trouble| trouble.into_error(name, &path))
     }
 
@@ -111,12 +111,12 @@ impl Services {
         self.import_znodes(cx, &with, records, (true, reason, false)).await
     }
 
-    async fn tree(&self, cx: &OpContext, name: &EnsembleName, root: &ZnodePath, after: &str) -> Result<Tree, Trouble> {
-        let session = self.session(cx, name, root).await?;
-        let last = (!after.is_empty()).then(|| join(root, after).unwrap_or_else(|_| root.clone()));
-        let walk = Walk::resume(&session, root, last.as_ref()).await?;
+    async fn tree(&self, cx: &OpContext, name: &EnsembleName, root: &ZnodePath, after: &str) -> Result<Tree> {
+        let last = (!after.is_empty()).then(|| parse_cursor(root.child(after).as_str())).transpose()?;
+        let session = self.session_of(cx, name, root).await?;
+        let walk = Walk::resume(&session, root, last.as_ref()).await.map_err(|error| Trouble::from(error).into_error(name, root))?;
         let mut tree = Tree { session, root: root.clone(), walk, next: None };
-        tree.step().await?;
+        tree.step().await.map_err(|trouble| trouble.into_error(name, root))?;
         Ok(tree)
     }
 }

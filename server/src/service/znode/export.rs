@@ -6,7 +6,7 @@ use app::model::{EnsembleName, Verb, access::Rights, znode::ZnodePath};
 use tokio::time::sleep;
 
 use super::{
-    Trouble, parse,
+    Trouble, parse, parse_cursor,
     piece::{Piece, Record, piece},
     route::{OF_BACKUPS, everywhere},
 };
@@ -31,7 +31,7 @@ impl Services {
         let root = parse(from)?;
         cx.authorize_at(Verb::ZnodeRead, name, &root)?;
         self.status_of(name)?;
-        let last = if after.is_empty() { None } else { Some(parse(after)?) };
+        let last = if after.is_empty() { None } else { Some(parse_cursor(after)?) };
         // A mistyped path must not pass for an empty tree.
         self.session_of(cx, name, &root).await?.stat(&root).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
         Ok(Export { root, last, ..Export::of(name.clone()) })

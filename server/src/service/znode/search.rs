@@ -10,7 +10,7 @@ use app::model::{
 use regex::bytes::{Regex, RegexBuilder};
 use tokio::time::Instant;
 
-use super::{Trouble, parse};
+use super::{Trouble, parse, parse_cursor};
 use crate::{
     context::OpContext,
     error::Result,
@@ -49,10 +49,10 @@ impl Services {
         let path = parse(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        let after = if query.after.is_empty() { None } else { Some(parse(&query.after)?).filter(|after| path.holds(after)) };
+        let after = if query.after.is_empty() { None } else { Some(parse_cursor(&query.after)?).filter(|after| path.holds(after)) };
         let read = async {
             let session = self.session(cx, name, &path).await?;
-            let page = FindPage {
+            let mut page = FindPage {
                 ensemble: name.clone(),
                 path: path.clone(),
                 hits: Vec::new(),
@@ -65,6 +65,8 @@ impl Services {
             };
             let Some(wanted) = wanted(&query.text) else { return Ok(page) };
             let walk = Walk::resume(&session, &path, after.as_ref()).await?;
+            // A piece may end at a denied znode, which it has counted.
+            page.denied += u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
             piece(&session, walk, &wanted, page).await
         };
         read.await.map_err(|trouble: Trouble| trouble.into_error(name, &path))
@@ -73,7 +75,6 @@ impl Services {
 
 async fn piece(session: &Session, mut walk: Walk, wanted: &Regex, mut page: FindPage) -> Result<FindPage, Trouble> {
     let until = Instant::now() + PIECE;
-    page.denied += u64::from(walk.denied_ancestor.is_some());
     while let Some(step) = walk.next(session).await? {
         let path = match step {
             Step::Denied(path) => {

@@ -69,7 +69,7 @@ pub struct Walk {
     rest: Option<Rounds>,
     /// Whether the ensemble was busy, and was given time.
     pub slowed: bool,
-    /// The highest ancestor of the path that the walk resumed after whose ACL hides its remaining children. It has no step.
+    /// The highest znode at or above the path that the walk resumed after whose ACL hides its remaining children. It has no step.
     pub denied_ancestor: Option<ZnodePath>,
 }
 
@@ -109,7 +109,7 @@ impl Walk {
                     frontier.put_first(path.clone(), names);
                     frontier.drop_distant_names();
                 }
-                Err(ReadError::NoAuth) if next.is_some() && denied_ancestor.is_none() => denied_ancestor = Some(path.clone()),
+                Err(ReadError::NoAuth) if denied_ancestor.is_none() => denied_ancestor = Some(path.clone()),
                 Err(ReadError::NoNode | ReadError::NoAuth) => {}
                 Err(error) => return Err(error),
             }

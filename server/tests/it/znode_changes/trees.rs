@@ -209,3 +209,21 @@ async fn large_tree_is_planned_from_its_stats_and_too_large_to_copy() {
     assert_eq!(plan["below"]["bytes"], 34_000_000);
     desk.done("delete", json!({ "path": desk.at("/t"), "below": 35 })).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn comparison_of_a_very_deep_tree_ends() {
+    let desk = Desk::new("deep").await;
+    desk.kazoo(&["zk.create(root + '/two')", "for depth in range(451): zk.create(root + '/one' + '/a' * depth)"]).await;
+    desk.done("create", json!({ "path": desk.at("/caught-up") })).await;
+    let (mut differences, mut cursor) = (0, String::new());
+    loop {
+        let address = format!("{}/znode/compare?path={}&other={}{cursor}", desk.address, desk.at("/one"), desk.at("/two"));
+        let (status, piece) = desk.editor.get(&address).await;
+        assert_eq!(status, 200, "{piece}");
+        differences += piece["items"].as_array().unwrap().len();
+        assert!(differences <= 450, "it started over");
+        let Some(next) = piece["next"].as_str() else { break };
+        cursor = format!("&cursor={next}");
+    }
+    assert_eq!(differences, 450);
+}
