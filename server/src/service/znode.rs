@@ -173,6 +173,28 @@ async fn answers<T, E>(asked: Vec<impl Future<Output = Result<T, E>>>) -> Result
     stream::iter(asked).buffered(AT_ONCE).try_collect().await
 }
 
+/// Like [`answers`], but stops after the answer that takes their size above `max_bytes`.
+async fn answers_within<T, E>(
+    asked: Vec<impl Future<Output = Result<T, E>>>,
+    max_bytes: usize,
+    size_of: impl Fn(&T) -> usize,
+) -> Result<Vec<T>, E> {
+    let mut arriving = stream::iter(asked).buffered(AT_ONCE);
+    let (mut kept, mut bytes) = (Vec::new(), 0);
+    while bytes <= max_bytes
+        && let Some(answer) = arriving.try_next().await?
+    {
+        bytes += size_of(&answer);
+        kept.push(answer);
+    }
+    Ok(kept)
+}
+
+/// Returns the memory that an ACL takes.
+fn acl_bytes(acl: &[Acl]) -> usize {
+    acl.iter().map(|entry| size_of::<Acl>() + entry.scheme.len() + entry.id.len()).sum()
+}
+
 /// Where whoever may read only below a znode comes to.
 fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Option<ZnodePath> {
     let reach = cx.rights().paths(Verb::ZnodeRead, name);

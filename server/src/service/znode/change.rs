@@ -27,7 +27,7 @@ use app::{
 use serde_json::Value;
 
 use self::inverse::Inverse;
-use super::{Trouble, answers, counters};
+use super::{Trouble, counters};
 use crate::{
     context::OpContext,
     error::{Error, Result},

@@ -79,8 +79,11 @@ impl Export {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
         };
-        let piece = piece(&session, &mut walk, rights.may_at(Verb::ZnodeWrite, &self.name, &self.root)).await?;
-        (self.walk, self.has_ended, self.last) = (Some(walk), piece.next.is_none(), piece.next.clone());
+        let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
+        let piece = piece(&session, &mut walk, &|_| !may_write).await?;
+        self.walk = (!piece.is_cut).then_some(walk);
+        self.has_ended = piece.next.is_none();
+        self.last.clone_from(&piece.next);
         Ok(piece)
     }
 }

@@ -9,7 +9,7 @@ use app::model::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde::{Deserialize, Serialize};
 
-use super::{Trouble, answers, change::is_kept_from, view::readable};
+use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, view::readable};
 use crate::zk::{
     session::Session,
     znodes::{Counter, Found, ReadError, Step, Walk},
@@ -18,6 +18,7 @@ use crate::zk::{
 /// Znodes and bytes of a piece.
 const MOST: usize = 500;
 const MOST_BYTES: usize = 1 << 20;
+const MAX_ACL_BYTES: usize = 4 << 20;
 
 /// A znode as it is taken along.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,10 +120,12 @@ pub struct Piece {
     pub denied: Vec<ZnodePath>,
     /// Behind which path to go on; nothing at the end.
     pub next: Option<ZnodePath>,
+    /// Whether large ACLs ended it early. The walk is then beyond `next`, and must be resumed there.
+    pub is_cut: bool,
 }
 
-/// The next piece. Digests are told where that is said.
-pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> Result<Piece, Trouble> {
+/// Reads the next piece, with the digests masked that `is_hidden` selects.
+pub(super) async fn piece(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Piece, Trouble> {
     let (mut found, mut bytes, mut piece) = (Vec::new(), 0, Piece::default());
     piece.denied.extend(walk.denied_ancestor.take());
     while let Some(step) = walk.next(session).await? {
@@ -150,18 +153,25 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_told: bool) -> 
             }
         }
     }
-    let asked: Vec<_> = found.into_iter().map(|found| record(session, found, is_told)).collect();
-    piece.records = answers(asked).await?.into_iter().flatten().collect();
+    let found_count = found.len();
+    let asked: Vec<_> = found.into_iter().map(|found| record(session, found, is_hidden)).collect();
+    let records = answers_within(asked, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
+    piece.is_cut = records.len() < found_count;
+    piece.records = records.into_iter().flatten().collect();
+    if let Some(last) = piece.records.last().filter(|_| piece.is_cut) {
+        piece.denied.retain(|denied| in_order(denied.as_str(), last.path.as_str()).is_lt());
+        piece.next = Some(last.path.clone());
+    }
     Ok(piece)
 }
 
 /// Nothing where the znode has gone since it was found.
-async fn record(session: &Session, found: Found, is_told: bool) -> Result<Option<Record>, Trouble> {
+async fn record(session: &Session, found: Found, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, Trouble> {
     // Read after the children were listed, so the counter is above the number of each of them.
     let (acl, stat) = match session.acl_and_stat(&found.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
-    let acl = if is_told { acl } else { acl.into_iter().map(Acl::masked).collect() };
+    let acl = acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect();
     Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.sequence() }))
 }

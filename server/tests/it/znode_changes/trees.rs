@@ -227,3 +227,19 @@ async fn comparison_of_a_very_deep_tree_ends() {
     }
     assert_eq!(differences, 450);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn znodes_with_large_acls_are_all_exported_and_too_large_to_copy() {
+    let desk = Desk::new("large-acls").await;
+    let fill = [
+        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('ip', f'10.0.{n // 250}.{n % 250}', read=True) for n in range(2_000)]",
+        "zk.create(root + '/t')",
+        "for n in range(70): zk.create(f'{root}/t/{n:02}', acl=acl)",
+    ];
+    desk.kazoo(&fill).await;
+    assert!(desk.refused("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copy") })).await.contains("holds more than"));
+    let (code, exported) = desk.command("export", &[&desk.at("/t")]).await;
+    let paths: Vec<Value> = exported.lines().map(|line| line.parse::<Value>().unwrap()["path"].take()).collect();
+    let expected: Vec<String> = [desk.at("/t")].into_iter().chain((0..70).map(|n| desk.at(&format!("/t/{n:02}")))).collect();
+    assert_eq!((code, json!(paths)), (0, json!(expected)));
+}

@@ -7,7 +7,7 @@ use app::model::{
     znode_change::{NoUndo, ZnodeMode},
 };
 
-use super::{Trouble, answers};
+use super::{super::answers_within, Trouble};
 use crate::zk::{
     session::Session,
     znodes::{Created, ReadError, Told, Write, quota},
@@ -69,11 +69,12 @@ pub async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, N
     if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
         return Ok(Err(NoUndo::TooLarge));
     }
-    let steps = match answers(writes.iter().map(|write| step_unless_gone(session, write)).collect()).await {
+    let step_bytes = |step: &Step| if let Step::Write(write) = step { write.bytes() } else { 0 };
+    let steps = match answers_within(writes.iter().map(|write| step_unless_gone(session, write)).collect(), MAX_BYTES, step_bytes).await {
         Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
         steps => steps?,
     };
-    let bytes: usize = steps.iter().map(|step| if let Step::Write(write) = step { write.bytes() } else { 0 }).sum();
+    let bytes: usize = steps.iter().map(step_bytes).sum();
     Ok(if bytes > MAX_BYTES {
         Err(NoUndo::TooLarge)
     } else if !steps.is_empty() && steps.iter().all(|step| matches!(step, Step::Nothing)) {

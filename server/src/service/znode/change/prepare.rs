@@ -24,7 +24,7 @@ use self::{
     keeper::is_reserved,
     tree::{copied, creates, is_ephemeral},
 };
-use super::{MOST, Trouble, answers};
+use super::{MOST, Trouble};
 use crate::zk::{
     session::Session,
     znodes::{Found, ReadError, Write},

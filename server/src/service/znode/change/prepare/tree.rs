@@ -5,15 +5,19 @@ use app::model::{
     znode_change::{ZnodeMode, ZnodeObstacle},
 };
 
-use super::{Trouble, acl::whole, answers};
-use crate::zk::{
-    session::Session,
-    znodes::{Found, ReadError, Step, Walk, Write},
+use super::{Trouble, acl::whole};
+use crate::{
+    service::znode::{acl_bytes, answers_within},
+    zk::{
+        session::Session,
+        znodes::{Found, ReadError, Step, Walk, Write},
+    },
 };
 
 /// Copies stay in memory while they are made.
 const MOST_COPIED: usize = 10_000;
 const MOST_BYTES: usize = 32 << 20;
+const MAX_ACL_BYTES: usize = 8 << 20;
 
 /// Paths of a tree that are held at once.
 pub const MAX_PATH_BYTES: usize = 16 << 20;
@@ -69,7 +73,11 @@ async fn read(
 /// The data is moved out of `found`.
 pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
     let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_and_sequence(session, &found.path)).collect();
-    let acls = answers(asked).await?;
+    let count = asked.len();
+    let acls = answers_within(asked, MAX_ACL_BYTES, |(acl, _)| acl_bytes(acl)).await?;
+    if acls.len() < count {
+        return Err(Trouble::blocked(from, ZnodeObstacle::TooManyBytes { most: MAX_ACL_BYTES as u64 }));
+    }
     let create = |(found, (acl, sequence)): (&mut Found, (Vec<Acl>, u32))| {
         let path = found.path.moved(from, to)?;
         Some(Write::Create { path, data: found.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: Some(sequence) })
