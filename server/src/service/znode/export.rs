@@ -2,7 +2,11 @@
 
 use std::time::Duration;
 
-use app::model::{EnsembleName, Verb, access::Rights, znode::ZnodePath};
+use app::model::{
+    EnsembleName, Verb,
+    access::Rights,
+    znode::{Acl, ZnodePath},
+};
 use tokio::time::sleep;
 
 use super::{
@@ -80,7 +84,9 @@ impl Export {
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
-        let piece = piece(&session, &mut walk, &|_| !may_write).await?;
+        let shared_users = services.users_of_wider_credentials(rights, &self.name);
+        let is_hidden = |entry: &Acl| !may_write || shared_users.iter().any(|user| entry.id.split(':').next() == Some(user));
+        let piece = piece(&session, &mut walk, &is_hidden).await?;
         self.walk = (!piece.is_cut).then_some(walk);
         self.has_ended = piece.next.is_none();
         self.last.clone_from(&piece.next);

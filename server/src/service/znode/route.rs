@@ -4,7 +4,7 @@
 mod tls;
 
 use app::model::{
-    EnsembleName, Member, MemberState,
+    EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, Rights, Role, Scheme, Scope},
     release::number,
     znode::ZnodePath,
@@ -94,6 +94,19 @@ impl Services {
             Opening { hosts: self.hosts(name, &by_tls).await, logins }
         };
         sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
+    }
+
+    /// Returns the users of the digest credentials that also open ensembles which these rights don't let somebody change.
+    ///
+    /// Their hashes must stay hidden: a znode that is created with `auth::cdrwa` gets them, and a weak password can be guessed from one.
+    pub(super) fn users_of_wider_credentials(&self, rights: &Rights, name: &EnsembleName) -> Vec<String> {
+        let credentials = self.usable_credentials(name).into_iter().map(|sealed| sealed.credential);
+        let is_wider = |credential: &Credential| {
+            credential.scheme == Scheme::Digest
+                && !matches!(credential.scope, Scope::Ensemble(_))
+                && !rights.may_within(Verb::ZnodeWrite, &credential.scope)
+        };
+        credentials.filter(is_wider).map(|credential| credential.user).collect()
     }
 
     /// Those of somebody's credentials that an AdminServer takes.

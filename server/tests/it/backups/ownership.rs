@@ -39,6 +39,12 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     let credential = admin.post("/credentials", &credential).await.1["id"].as_str().unwrap().to_owned();
     assert_eq!(editor.get(&at("znode?path=/guarded")).await.0, 200);
     let change = editor.post(&at("znode/create"), &json!({"path": "/a", "reason": "x"})).await.1["number"].clone();
+    let wide = json!({"kind": "digest", "name": "fleet", "password": "weak", "scope": "test", "usedFor": "znode_write"});
+    let wide = cluster_admin.post("/credentials", &wide).await.1["id"].as_str().unwrap().to_owned();
+    assert_eq!(editor.post(&at("znode/create"), &json!({"path": "/own", "acl": ["auth::cdrwa"], "reason": "x"})).await.0, 200);
+    let exported = editor.get(&at("znode/export?path=/own")).await.1.to_string();
+    assert!(exported.contains("digest:fleet:x:") && !exported.contains("digest:app:x:"), "{exported}");
+    assert_eq!(cluster_admin.ask("DELETE", &format!("/credentials/{wide}")).send().await.unwrap().status(), 204);
     let (status, link) = admin.post(&at("status-links"), &json!({"name": "shop", "days": 1})).await;
     assert_eq!(status, 201, "{link}");
     let link = format!("{}/status?key={}", panel.url, link["secret"].as_str().unwrap().rsplit('=').next().unwrap());
