@@ -10,7 +10,7 @@ pub const MASK: &str = "[masked]";
 const FORMS: [(&str, &str); 12] = [
     // A value may have spaces, so the rest of the line goes with it.
     (
-        r#"(?:passw(?:or)?d|passphrase|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
+        r#"(?:passw(?:or)?d|passphrase|storepass|keypass|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
         r"\S.*",
     ),
     (r"(?:authorization:|bearer|addauth digest|-(?:src|dest)?(?:storepass|keypass|password|passin|passout))\s+", r"\S.*"),
@@ -18,8 +18,8 @@ const FORMS: [(&str, &str); 12] = [
     (r#"user_[a-z0-9_.-]+\s*=\s*\\?["']"#, ".+"),
     (r"\b(?-i:user_)[a-z0-9_.-]+\s*=\s*", r"\S.*"),
     // What DigestAuthenticationProvider prints: `user:PASSWORD->user:HASH`.
-    (r"(?:^|\s)[a-z0-9_.@-]+:", r"\S*->[^\s:]+:[a-z0-9+/]{27,}=*"),
-    (r#"(?:\s(?:-u|--user)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#, r"\S.*"),
+    (r#"(?:^|[\s'"=])[a-z0-9_.@-]+:"#, r"\S*->[^\s:]+:[a-z0-9+/]{27,}=*"),
+    (r#"(?:\s(?:-u|--user|(?-i:-[a-zA-Z]{1,5}u)\s)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#, r"\S.*"),
     (r"\b(?:auth|digest):[^\s:]+:", r"\S+:[cdrwa]+\b"),
     (r"<[a-z0-9_.:-]*(?:passw(?:or)?d|passphrase|secret|token)[a-z0-9_.-]*>", ".+"),
     (r"://[^\s/:@]+:", r"[^\s/]+@"),
@@ -67,6 +67,10 @@ mod tests {
             "<zk><password>hunter2</password></zk>",
             "ssl.keystore.pass=hunter2",
             "-Dtrust.pwd=hunter2",
+            "+ echo 'super:hunter2->super:D/InIHSb7yEEbrWz8b9l71RjZJU='",
+            "+ OUT='super:hunter2->super:D/InIHSb7yEEbrWz8b9l71RjZJU='",
+            "+ curl -fsu admin:hunter2 http://zk:8080",
+            "-Dssl.keyStorePass=hunter2",
             "sent eyJhbGciOiJSUzI1.eyJzdWIi.hunter2",
         ] {
             let shown = masked(line);
@@ -77,6 +81,7 @@ mod tests {
             "Server environment:user.name=zookeeper",
             "PWD=/data",
             "bypass=true",
+            "java -Dsun.rmi.host=zk-0:9999",
             "peer zk-0:3888->zk-1:3888",
         ];
         for line in include_str!("../fixtures/log/others-away.txt").lines().chain(plain) {
