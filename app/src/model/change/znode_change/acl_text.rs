@@ -97,6 +97,11 @@ mod tests {
     }
 
     #[test]
+    fn hex_password_as_long_as_a_hash_is_refused() {
+        assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeFault::NotADigest));
+    }
+
+    #[test]
     fn password_that_ends_like_a_mask_is_refused() {
         assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeFault::NotADigest));
         assert!(parse_acl("digest:ann:x:r").unwrap()[0].is_masked());

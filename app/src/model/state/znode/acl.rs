@@ -54,7 +54,9 @@ impl Acl {
         let is_hash = |text: &str| {
             let digits = text.trim_end_matches('=');
             let is_base64 = text.len().is_multiple_of(4) && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
-            is_base64 && HASH_BYTES.contains(&(digits.len() * 3 / 4))
+            // A generated password such as that of `openssl rand -hex 32`. No real hash has only these characters.
+            let is_hex = digits.bytes().all(|c| c.is_ascii_hexdigit());
+            is_base64 && !is_hex && HASH_BYTES.contains(&(digits.len() * 3 / 4))
         };
         self.scheme == "digest" && !self.is_masked() && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
     }
