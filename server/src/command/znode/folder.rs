@@ -103,6 +103,7 @@ fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, P
         let name = match name.as_str() {
             DATA | ACL | NULL | SEQUENCE => continue,
             hidden if hidden.starts_with('.') => Err("it is hidden"),
+            _ if entry.file_type()?.is_dir() && !is_exported && !self::is_exported(&location) => Ok(name),
             _ if entry.file_type()?.is_dir() => Ok(name.replace("%2E", ".").replace("%25", "%")),
             _ if is_exported => Err("in an exported folder, only folders are znodes"),
             _ if location.is_file() => Ok(name),
@@ -167,6 +168,14 @@ fn unless<T: Default>(harmless: ErrorKind, done: io::Result<T>) -> io::Result<T>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn names_in_a_plain_folder_are_not_unescaped() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::create_dir(folder.path().join("v1%2E0%25")).unwrap();
+        let paths: Vec<Value> = read(folder.path().into(), drop).map(|znode| znode.unwrap()["path"].take()).collect();
+        assert_eq!(paths, ["/", "/v1%2E0%25"]);
+    }
 
     #[test]
     fn a_folder_is_read_parents_first_with_every_name_as_it_was_and_without_gits_own() {
