@@ -66,7 +66,10 @@ pub async fn import_znodes(
         let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         let services = &state.services;
         let found = match (&sent.reason, sent.only_chosen) {
-            (Some(reason), true) => services.import_chosen(&cx, &name, (records, &sent.chosen), reason).await.map(|()| None),
+            (Some(reason), true) => {
+                counters_behind = services.import_chosen(&cx, &name, (records, &sent.chosen), reason).await?;
+                Ok(None)
+            }
             (Some(reason), false) => {
                 counters_behind = services.import_znodes(&cx, &name, records, (sent.replace, reason, false)).await?.counters_behind;
                 Ok(None)

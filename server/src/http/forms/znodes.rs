@@ -90,7 +90,7 @@ pub async fn carry_znodes(
     let chosen: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, below)| below.clone()).collect();
     let page = routes::compare_znodes(&name, &query);
     match services.carry_znodes(&cx, &name, (&query, &chosen), &sent("reason")).await {
-        Ok(_) => Redirect::to(&page.to_string()).into_response(),
+        Ok(imported) => redirect_with_warning(&page, &imported.counters_behind),
         Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), &sent("reason"))).into_response(),
     }
 }
@@ -114,7 +114,10 @@ pub async fn undo_znode_change(
 
 /// Leads to a znode after a change, with a warning if sequence counters were lost.
 pub(super) fn show_changed(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
-    let page = routes::znode(name, path.as_str());
+    redirect_with_warning(&routes::znode(name, path.as_str()), counters_behind)
+}
+
+fn redirect_with_warning(page: &routes::Address, counters_behind: &[ZnodePath]) -> Response {
     let Some((first, more)) = counters_behind.split_first() else { return Redirect::to(&page.to_string()).into_response() };
     let warning = AppError::ZnodeBlocked { path: first.clone(), obstacle: ZnodeObstacle::CountersBehind { more: more.len() as u64 } };
     Redirect::to(&page.with_problem(&warning, "")).into_response()

@@ -35,18 +35,21 @@ impl Services {
     }
 
     /// Gives the chosen znodes the data of the file. Their parents are created where they are missing, and else left alone.
+    ///
+    /// Returns the parents whose sequence counters weren't carried over.
     pub async fn import_chosen(
         self: &Arc<Self>,
         cx: &OpContext,
         name: &EnsembleName,
         (mut records, chosen): (Vec<Record>, &HashSet<ZnodePath>),
         reason: &str,
-    ) -> Result<()> {
+    ) -> Result<Vec<ZnodePath>> {
         let needed: HashSet<ZnodePath> = chosen.iter().flat_map(ZnodePath::ancestry).collect();
         records.retain(|record| needed.contains(&record.path));
-        self.import_znodes(cx, name, records.clone(), (false, reason, false)).await?;
+        let created = self.import_znodes(cx, name, records.clone(), (false, reason, false)).await?;
         records.retain(|record| chosen.contains(&record.path));
-        self.import_znodes(cx, name, records, (true, reason, false)).await.map(drop)
+        self.import_znodes(cx, name, records, (true, reason, false)).await?;
+        Ok(created.counters_behind)
     }
 }
 
