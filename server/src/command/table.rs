@@ -145,6 +145,17 @@ pub fn changed(change: &Value) -> String {
     format!("{}  change {}{no_undo}{}", visible(&field(change, "path")), field(change, "number"), counters_behind(change))
 }
 
+pub fn planned_deletion(plan: &Value) -> String {
+    let undo = plan["noUndo"].as_str().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
+    let below = &plan["below"];
+    let head = format!("{}  {undo}", visible(&field(plan, "path")));
+    if below.is_null() {
+        return head;
+    }
+    let paths: String = rows(&below["first"]).filter_map(Value::as_str).map(|path| format!("\n  {}", visible(path))).collect();
+    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", field(below, "count"), field(below, "newest"))
+}
+
 /// Warns of the parents in an answer whose sequence counters weren't carried over.
 pub(super) fn counters_behind(answer: &Value) -> String {
     let parents: String =

@@ -117,6 +117,12 @@ pub enum Znodes {
         /// Delete this many znodes: it and everything below it. A wrong number deletes nothing and names the right one.
         #[arg(long)]
         all: Option<u64>,
+        /// Delete nothing if a znode was created below it after this zxid, which --dry-run shows.
+        #[arg(long, value_name = "ZXID")]
+        newest: Option<String>,
+        /// Show what would be deleted, and whether that could be undone.
+        #[arg(long)]
+        dry_run: bool,
     },
     /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
     ///

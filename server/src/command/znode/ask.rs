@@ -60,7 +60,8 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
         }
         Znodes::Copy { at, to } => change(remote, out, at, "copy", json!({ "to": to })).await,
         Znodes::Move { at, to } => change(remote, out, at, "move", json!({ "to": to })).await,
-        Znodes::Delete { at, all } => change(remote, out, at, "delete", all.map_or_else(|| json!({}), |all| json!({ "below": all }))).await,
+        Znodes::Delete { at, dry_run: true, .. } => show(out, &plan_deletion(remote, at).await?, table::planned_deletion),
+        Znodes::Delete { at, all, newest, .. } => delete(remote, out, at, *all, newest.as_deref()).await,
         Znodes::Clear { at, limit, batch } => clear(remote, out, at, limit.unwrap_or(u64::MAX), *batch).await,
         Znodes::Changes { ensemble, path } => {
             let changes = remote.get(&below(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
@@ -106,7 +107,28 @@ pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failu
     }
 }
 
-/// Asks before an ACL locks Menagerie out. Without a terminal it only warns, so that scripts go on.
+async fn plan_deletion(remote: &Remote, at: &At) -> Result<Value, Failure> {
+    remote.post(&below(&at.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &json!({ "path": at.path })).await
+}
+
+/// Asks first if no undo would be kept. If one would, the deletion depends on it.
+async fn delete(remote: &Remote, out: Output, at: &At, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
+    // If the plan is refused, so is the deletion, with the same reason.
+    let plan = plan_deletion(remote, at).await.ok();
+    let mut body = json!({ "below": all });
+    if let Some(plan) = plan.as_ref().filter(|plan| plan["below"]["count"].as_u64().unwrap_or(1) == all.unwrap_or(1)) {
+        match plan["noUndo"].as_str() {
+            None => body["needsUndo"] = true.into(),
+            Some(reason) => warn_and_ask(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
+        }
+    }
+    if let Some(newest) = newest.or(plan.as_ref().and_then(|plan| plan["below"]["newest"].as_str())) {
+        body["newest"] = newest.into();
+    }
+    change(remote, out, at, "delete", body).await
+}
+
+/// Asks before an ACL locks Menagerie out.
 async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result<(), Failure> {
     let address = below(&at.ensemble, &["znode", "acl"])?;
     // The plan of a very large tree is refused, although the ACL of its top can be changed.
@@ -114,14 +136,20 @@ async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result
     if !plan.is_ok_and(|plan| plan["locksOut"] == true) {
         return Ok(());
     }
-    eprintln!("warning: this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);
+    let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);
+    warn_and_ask(&warning, "the ACL was not changed")
+}
+
+/// Without a terminal it only warns, so that scripts go on.
+fn warn_and_ask(warning: &str, if_declined: &str) -> Result<(), Failure> {
+    eprintln!("warning: {warning}");
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
         return Ok(());
     }
     eprint!("Go on? [y/N] ");
     let mut answer = String::new();
     std::io::stdin().read_line(&mut answer).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
-    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked("the ACL was not changed".into())) }
+    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked(if_declined.into())) }
 }
 
 /// The version that was typed, or else that field of the znode's stat.

@@ -98,7 +98,14 @@ pub(super) async fn write(
     Named(address): Named<Address>,
     Body(body): Body<WriteZnode>,
 ) -> Answer {
-    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
+    change(
+        &services,
+        &cx,
+        &address.into(),
+        body.change()?,
+        Confirmed { needs_undo: body.needs_undo, ..confirmed(&body.reason, &body.confirm, &body.czxid)? },
+    )
+    .await
 }
 
 /// Replaces a znode's ACL, with `below` that of everything below it, too.
@@ -114,7 +121,7 @@ pub(super) async fn acl(
     if mode.dry_run {
         return plan(&services, &cx, &address.into(), ZnodeDeed::Acl, ZnodeForm { acl: body.acl.join("\n"), ..at(body.path) }).await;
     }
-    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
+    change(&services, &cx, &address.into(), body.change()?, body.confirmed()?).await
 }
 
 /// Limits what may stand at and below a znode, or removes its quota.
@@ -168,7 +175,7 @@ pub(super) async fn delete(
     if mode.dry_run {
         return plan(&services, &cx, &address.into(), ZnodeDeed::Delete, at(body.path)).await;
     }
-    change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
+    change(&services, &cx, &address.into(), body.change()?, body.confirmed()?).await
 }
 
 /// Deletes a batch of a znode's children in order of name, each with everything below it. Repeat it until `cleared.remaining` is 0.
@@ -204,7 +211,14 @@ async fn carry(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, (d
     if mode.dry_run {
         return plan(services, cx, name, deed, at(body.path)).await;
     }
-    change(services, cx, name, body.change(deed)?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
+    change(
+        services,
+        cx,
+        name,
+        body.change(deed)?,
+        Confirmed { needs_undo: body.needs_undo, ..confirmed(&body.reason, &body.confirm, &body.czxid)? },
+    )
+    .await
 }
 
 async fn change(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, change: ZnodeChange, confirmed: Confirmed<'_>) -> Answer {

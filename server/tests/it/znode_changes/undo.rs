@@ -142,3 +142,29 @@ async fn undo_of_a_move_does_not_hand_out_numbers_again() {
     assert_eq!(desk.undo(&moved).await.0, 200);
     assert_eq!(desk.kazoo(&["result = zk.create(root + '/old/', sequence=True)[-10:]"]).await, "0000000003");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rest_and_command_delete_no_child_that_was_recreated_since_the_dry_run() {
+    let desk = Desk::new("newest").await;
+    for below in ["/election", "/election/leader"] {
+        desk.done("create", json!({ "path": desk.at(below) })).await;
+    }
+    let path = desk.at("/election");
+    let newest = desk.done("delete?dryRun=true", json!({ "path": path })).await["below"]["newest"].as_str().unwrap().to_owned();
+    let (code, plan) = desk.command("delete", &[&path, "--dry-run"]).await;
+    assert!(code == 0 && plan.contains("can be undone") && plan.contains(&format!("--all 2 --newest {newest}")), "{plan}");
+    recreate(&desk, "/election/leader", b"new").await;
+    assert_eq!(desk.ask("delete", json!({ "path": path, "below": 2, "newest": newest })).await.0, 409);
+    assert_eq!(desk.ask("acl", json!({ "path": path, "below": 2, "newest": newest, "acl": ["world:anyone:ra"] })).await.0, 409);
+    assert_eq!(desk.command("delete", &[&path, "--all", "2", "--newest", &newest, "--reason", "x"]).await.0, 5);
+    assert_eq!(desk.bytes("/election/leader").await, Some(b"new".to_vec()));
+    assert_eq!(desk.command("delete", &[&path, "--all", "2", "--reason", "x"]).await.0, 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rest_refuses_a_deletion_that_needs_an_undo_and_would_have_none() {
+    let desk = Desk::new("needs-undo").await;
+    desk.kazoo(&["zk.create(root + '/a', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])"]).await;
+    assert!(desk.refused("delete", json!({ "path": desk.at("/a"), "needsUndo": true })).await.contains("hides data or digests"));
+    assert_eq!(desk.done("delete", json!({ "path": desk.at("/a") })).await["noUndo"], "unreadable");
+}

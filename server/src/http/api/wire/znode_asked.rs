@@ -66,6 +66,9 @@ pub struct WriteZnode {
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
+    /// Whether to refuse the change if no undo can be kept.
+    #[serde(rename = "needsUndo")]
+    pub needs_undo: bool,
     /// Kept in the audit; at most 500 characters.
     #[schema(example = "CHG-1103")]
     pub reason: String,
@@ -92,6 +95,12 @@ pub struct SetZnodeAcl {
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
+    /// `below.newest` of a dry run. A znode that was created below it since is a conflict.
+    #[schema(example = "0x100000042", nullable = false)]
+    newest: String,
+    /// Whether to refuse the change if no undo can be kept.
+    #[serde(rename = "needsUndo")]
+    pub needs_undo: bool,
     /// Kept in the audit; at most 500 characters.
     #[schema(example = "CHG-1104")]
     pub reason: String,
@@ -113,6 +122,9 @@ pub struct CopyZnode {
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
+    /// Whether to refuse the change if no undo can be kept.
+    #[serde(rename = "needsUndo")]
+    pub needs_undo: bool,
     /// Kept in the audit; at most 500 characters.
     #[schema(example = "CHG-1105")]
     pub reason: String,
@@ -137,6 +149,12 @@ pub struct DeleteZnode {
     /// The znode's name, where a client or an operator keeps it.
     #[schema(nullable = false)]
     pub confirm: String,
+    /// `below.newest` of a dry run. A znode that was created below it since is a conflict.
+    #[schema(example = "0x100000042", nullable = false)]
+    newest: String,
+    /// Whether to refuse the change if no undo can be kept.
+    #[serde(rename = "needsUndo")]
+    pub needs_undo: bool,
     /// Kept in the audit; at most 500 characters.
     #[schema(example = "CHG-1106")]
     pub reason: String,
@@ -212,6 +230,11 @@ impl WriteZnode {
 }
 
 impl SetZnodeAcl {
+    pub fn confirmed(&self) -> Result<Confirmed<'_>> {
+        let seen = ZnodeForm { czxid: self.czxid.clone(), newest: self.newest.clone(), ..ZnodeForm::default() }.seen().map_err(invalid)?;
+        Ok(Confirmed { seen, needs_undo: self.needs_undo, ..confirmed(&self.reason, &self.confirm, "")? })
+    }
+
     /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let form =
@@ -228,6 +251,11 @@ impl CopyZnode {
 }
 
 impl DeleteZnode {
+    pub fn confirmed(&self) -> Result<Confirmed<'_>> {
+        let seen = ZnodeForm { czxid: self.czxid.clone(), newest: self.newest.clone(), ..ZnodeForm::default() }.seen().map_err(invalid)?;
+        Ok(Confirmed { seen, needs_undo: self.needs_undo, ..confirmed(&self.reason, &self.confirm, "")? })
+    }
+
     /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let version = self.version.map(|version| version.to_string()).unwrap_or_default();

@@ -43,7 +43,7 @@ pub struct ChildrenCleared {
 
 /// A znode with everything below it.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"]}))]
+#[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
 pub struct ZnodesBelow {
     /// Znodes, with itself.
     pub count: u64,
@@ -53,6 +53,8 @@ pub struct ZnodesBelow {
     pub ephemeral: u64,
     /// The first 20 paths.
     pub first: Vec<String>,
+    /// The highest `czxid` among them, to be sent back as `newest`.
+    pub newest: Option<String>,
 }
 
 /// A change in the list.
@@ -109,7 +111,13 @@ impl ZnodeChangeMade {
 impl From<znode_change::Below> for ZnodesBelow {
     fn from(below: znode_change::Below) -> Self {
         let first = below.first.iter().map(ToString::to_string).collect();
-        Self { count: below.count, bytes: below.bytes, ephemeral: below.ephemeral, first }
+        Self {
+            count: below.count,
+            bytes: below.bytes,
+            ephemeral: below.ephemeral,
+            first,
+            newest: below.newest.map(|zxid| zxid.to_string()),
+        }
     }
 }
 
