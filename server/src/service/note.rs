@@ -21,7 +21,9 @@ pub struct Notes {
 impl Services {
     /// Reads them anew. A change of one's own counts at once, another replica's when the loop comes by.
     pub async fn refresh_notes(&self) -> Result<()> {
-        let accepted = self.store.accepted_findings(self.clock.now()).await?;
+        let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
+        let current = accepted.filter(|(accepted, written_at)| *written_at >= self.lifetime_start(&accepted.ensemble));
+        let accepted = current.map(|(accepted, _)| accepted).collect();
         let views = self.store.saved_views().await?;
         self.notes.accepted.send_replace(Arc::new(accepted));
         self.notes.views.send_replace(Arc::new(views));

@@ -27,7 +27,7 @@ impl Store {
                 "insert into accepted_finding (cluster, namespace, ensemble, kind, reason, accepted_by, ends_at)
                  values ($1, $2, $3, $4, $5, $6, $7)
                  on conflict (cluster, namespace, ensemble, kind) do update
-                 set reason = excluded.reason, accepted_by = excluded.accepted_by, ends_at = excluded.ends_at",
+                 set reason = excluded.reason, accepted_by = excluded.accepted_by, ends_at = excluded.ends_at, written_at = excluded.written_at",
                 cluster,
                 namespace,
                 name,
@@ -64,20 +64,23 @@ impl Store {
         .await
     }
 
-    /// Findings that are accepted now.
-    pub async fn accepted_findings(&self, now: Timestamp) -> Result<Vec<Acceptance>> {
+    /// Returns the acceptances that have not ended, each with the time when it was written.
+    pub async fn accepted_findings(&self, now: Timestamp) -> Result<Vec<(Acceptance, Timestamp)>> {
         let rows = sqlx::query!(
-            "select cluster, namespace, ensemble, kind, reason, accepted_by, ends_at from accepted_finding
+            "select cluster, namespace, ensemble, kind, reason, accepted_by, ends_at, written_at from accepted_finding
              where ends_at > $1 order by cluster, namespace, ensemble, kind",
             now.to_datetime(),
         );
         let rows = ask("read accepted findings", rows.fetch_all(&self.pool)).await?;
-        let rows = rows.into_iter().map(|row| Acceptance {
-            ensemble: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
-            kind: row.kind,
-            reason: row.reason,
-            by: row.accepted_by,
-            until: row.ends_at.into(),
+        let rows = rows.into_iter().map(|row| {
+            let accepted = Acceptance {
+                ensemble: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
+                kind: row.kind,
+                reason: row.reason,
+                by: row.accepted_by,
+                until: row.ends_at.into(),
+            };
+            (accepted, row.written_at.into())
         });
         Ok(rows.collect())
     }

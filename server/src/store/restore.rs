@@ -19,10 +19,10 @@ impl Store {
         let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
         let row = sqlx::query!(
             "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, written, same, different, why,
-                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers)
-             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
+                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers, target_uid)
+             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
              on conflict (number) do update set alive_at = $8, state = $9, written = $10, same = $11, different = $12, why = $13,
-                 substituted = $15, has_counters = $16, counters_behind = $17, parents_behind = $18, has_ledgers = $19",
+                 substituted = $15, has_counters = $16, counters_behind = $17, parents_behind = $18, has_ledgers = $19, target_uid = $20",
             restore.number,
             name.cluster,
             name.namespace,
@@ -42,6 +42,7 @@ impl Store {
             gaps.counters_behind.cast_signed(),
             &parents_behind,
             restore.has_ledgers,
+            restore.target_uid,
         );
         ask("say how far a restore is", row.execute(&self.pool)).await.map(drop)
     }
@@ -50,7 +51,7 @@ impl Store {
     pub async fn restores(&self, name: &EnsembleName) -> Result<Vec<Restore>> {
         let rows = sqlx::query!(
             "select number, backup_at, target, actor, alive_at, state, written, same, different, why,
-                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers
+                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers, target_uid
              from restore where cluster = $1 and namespace = $2 and ensemble = $3 order by number desc limit $4",
             name.cluster,
             name.namespace,
@@ -80,6 +81,7 @@ impl Store {
                 different,
                 gaps,
                 has_ledgers: row.has_ledgers,
+                target_uid: row.target_uid,
             })
         });
         self.all_or_error("restore", read)

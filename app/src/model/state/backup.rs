@@ -119,6 +119,9 @@ pub struct Restore {
     pub gaps: RestoreGaps,
     /// Whether the backup holds BookKeeper's metadata. Bookies delete the ledgers that it doesn't list.
     pub has_ledgers: bool,
+    /// The UID of its target, once it has begun to write. Earlier releases recorded none.
+    #[serde(skip)]
+    pub target_uid: Option<String>,
 }
 
 /// How a restored ensemble differs from the original, beside the data of its znodes.

@@ -63,7 +63,7 @@ impl Services {
         }
         let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
-        if !is_empty && attempts.is_empty() {
+        if !is_empty && !attempts.iter().any(|attempt| self.wrote_to_present_target(attempt)) {
             return Err(blocked(BackupObstacle::NotEmpty));
         }
         let (at, about) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
@@ -81,6 +81,7 @@ impl Services {
             different: 0,
             gaps: RestoreGaps { denied: backup.denied, ..RestoreGaps::default() },
             has_ledgers: false,
+            target_uid: None,
         };
         self.store.note_restore(name, &begun).await?;
         let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), begun.clone());
@@ -93,10 +94,19 @@ impl Services {
         Ok(begun)
     }
 
+    /// Whether a restore began to write to the ensemble that has its target's name now.
+    fn wrote_to_present_target(&self, restore: &Restore) -> bool {
+        (restore.target_uid.is_some() || restore.written > 0)
+            && self.is_of_present(&restore.into, restore.target_uid.as_deref(), restore.at)
+    }
+
     /// Ensembles to offer: those that look empty, and those where a restore broke off, unless they refuse Menagerie.
     pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Vec<String> {
         let rights = cx.rights();
-        let broke_off = |name: &EnsembleName| restores.iter().find(|restore| restore.into == *name).is_some_and(is_unfinished);
+        let broke_off = |name: &EnsembleName| {
+            let mut attempts = restores.iter().filter(|restore| restore.into == *name).take_while(|restore| is_unfinished(restore));
+            attempts.any(|attempt| self.wrote_to_present_target(attempt))
+        };
         let mut all = self.present.board.statuses();
         all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || broke_off(&status.name));
         all.retain(|status| rights.may(Verb::Admin, &status.name));

@@ -27,8 +27,9 @@ impl Services {
         let session = self.session_of(cx, name, &path).await?;
         let now = self.measure(&session, name, &path).await?;
         let earlier = timeout(PATIENCE, self.store.earlier_usage(name, &tree(&session, &path), now.at)).await;
+        let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.lifetime_start(name));
         let can_go_up = path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
-        Ok(UsagePage { ensemble: name.clone(), now, earlier: earlier.ok().and_then(|read| read.ok()?), can_go_up })
+        Ok(UsagePage { ensemble: name.clone(), now, earlier, can_go_up })
     }
 
     /// Measures an ensemble's root and the way down its largest branch, as far as nobody has today.

@@ -154,6 +154,10 @@ async fn restore_writes_nothing_into_an_ensemble_that_cannot_hold_the_backup() {
         assert!(code == 1 && said.contains(cause), "{code} {said}");
         assert_eq!(kazoo(&target.client_address().await, "/", &["result = zk.get_children('/')"]).await, json!(["zookeeper"]));
     }
+    // Those attempts wrote nothing, so what is there now belongs to clients.
+    kazoo(&target.client_address().await, "/", &["zk.create('/in-use')"]).await;
+    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -174,6 +178,9 @@ async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
         assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
         assert_eq!(kazoo(&address, "/", &["zk.add_auth('digest', 'app:sesame')", "result = zk.get('/closed')[0].decode()"]).await, "x");
     }
+    // The same failure, in an earlier ensemble of the target's name.
+    sqlx::query("update restore set state = 'failed', why = 'stopped', target_uid = 'other'").execute(&source.database.pool).await.unwrap();
+    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 5);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,11 +1,12 @@
 //! A new ensemble gets nothing of a deleted one of its name.
 
+use app::model::findings::AcceptForm;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::{DeleteParams, ObjectMeta, PostParams};
 use reqwest::Client;
 
 use super::*;
-use crate::support::kazoo::kazoo;
+use crate::support::{actor, kazoo::kazoo};
 
 /// Replaces the StatefulSet by one with another UID. The pod stays, which spares a second start.
 async fn recreate(ensemble: &TestEnsemble) -> String {
@@ -63,16 +64,24 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
         assert_eq!(count(list).await, 1);
     }
 
+    let finding =
+        services.present.board.find(&name).unwrap().status.findings.iter().find(|finding| finding.can_be_accepted()).unwrap().kind();
+    let accept = AcceptForm { kind: finding.to_string(), reason: "x".into(), days: "1".into() };
+    services.accept_finding(&actor::admin("admin"), &name, &accept).await.unwrap();
+    assert_eq!(services.list_findings(&actor::admin("admin")).accepted.len(), 1);
+
     let uid = recreate(&ensemble).await;
     until("the new one is seen", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid)).await;
     serves(services, &name).await;
 
     // They go by their time, with some seconds of tolerance for clocks.
-    for table in ["alert_mute", "alert_threshold"] {
+    for table in ["alert_mute", "alert_threshold", "accepted_finding"] {
         let earlier = format!("update {table} set written_at = written_at - interval '10 seconds'");
         sqlx::query(sqlx::AssertSqlSafe(earlier)).execute(&database.pool).await.unwrap();
     }
     services.refresh_alerts().await.unwrap();
+    services.refresh_notes().await.unwrap();
+    assert!(services.list_findings(&actor::admin("admin")).accepted.is_empty());
     for (list, _) in &settings {
         assert_eq!(count(list).await, 0, "{list}");
     }

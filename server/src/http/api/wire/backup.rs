@@ -113,7 +113,7 @@ pub struct Restore {
 impl From<backup::Restore> for Restore {
     fn from(restore: backup::Restore) -> Self {
         let identical = restore.is_identical();
-        let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers } = restore;
+        let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
         let (backup_at, into, at, error) = (backup_at.rfc3339(), into.to_string(), at.rfc3339(), state.why().map(str::to_owned));
         Self {
             number,

@@ -45,6 +45,8 @@ pub async fn run(
     let Checked { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
+    passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
+    passes.save_progress().await?;
     passes.create(&mut target).await?;
 
     // Znodes that have their own ACLs by now may refuse to be read, so a comparison stands as long as nothing was created after it.
