@@ -20,6 +20,7 @@ pub struct BackupsWords {
     pub restore: &'static str,
     pub restore_title: &'static str,
     pub restore_hint: &'static str,
+    pub newest_is_empty: &'static str,
     pub which: &'static str,
     pub into: &'static str,
     pub no_target: &'static str,

@@ -176,9 +176,9 @@ pub fn changes(items: &Value) -> String {
 }
 
 pub fn backups(items: &Value) -> String {
-    let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS"]);
+    let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS", "BEFORE A DROP"]);
     for item in rows(items) {
-        let mut row = ["at", "state", "znodes", "bytes", "error", "denied", "hiddenDigests"].map(|key| field(item, key));
+        let mut row = ["at", "state", "znodes", "bytes", "error", "denied", "hiddenDigests", "precedesDrop"].map(|key| field(item, key));
         if item["state"] == "done" && item["complete"] == false {
             row[1] = "incomplete".into();
         }

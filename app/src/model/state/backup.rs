@@ -50,6 +50,15 @@ impl Backup {
         self.state == BackupState::Done && self.denied == 0 && self.hidden_digests == 0
     }
 
+    /// If the newest finished backup is nearly empty, returns the last one that held much more. `all` is newest first.
+    pub fn last_before_emptied(all: &[Backup]) -> Option<&Backup> {
+        // The root, and the two records of pravega's operator.
+        const MAX_ZNODES_WHEN_EMPTY: u64 = 3;
+        let mut done = all.iter().filter(|backup| backup.state == BackupState::Done);
+        let newest = done.next().filter(|newest| newest.znodes <= MAX_ZNODES_WHEN_EMPTY)?;
+        done.find(|earlier| earlier.znodes >= 2 * newest.znodes)
+    }
+
     /// The name of its file: no colon, which other systems do not take.
     pub fn file(at: Timestamp) -> String {
         at.rfc3339().replace([':', '-'], "") + ".jsonl.gz"
@@ -180,6 +189,8 @@ pub enum BackupObstacle {
     NotEmpty,
     /// The backup has hidden digests, and no substitute ACL was given.
     NeedsAcl,
+    /// No backup was named, and the newest is empty unlike an earlier one.
+    NewestIsEmpty,
     /// No member of 3.9.4 or newer answers at its AdminServer.
     NoSnapshots,
     /// The servers have the command turned off.

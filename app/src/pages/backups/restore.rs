@@ -25,7 +25,9 @@ pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
     let may_need_acl = page.backups.iter().any(|backup| backup.hidden_digests > 0)
         || page.restores.iter().any(|(restore, _)| restore.state.why().is_some());
     let substitute = may_need_acl.then(|| view! { <Field name="acl" label=w.substitute value="" hint=w.substitute_hint rows=2/> });
-    let newest = backups.first()?.value.clone();
+    let with_data = Backup::last_before_emptied(&page.backups).map(|backup| backup.at.rfc3339());
+    let emptied = with_data.is_some().then(|| view! { <p>{w.newest_is_empty}</p> });
+    let selected = with_data.or_else(|| Some(backups.first()?.value.clone()))?;
     let beside = CreateForm { cluster: page.ensemble.cluster.clone(), namespace: page.ensemble.namespace.clone(), ..CreateForm::default() };
     let create = view! { <a class="btn" href=routes::create(&beside).to_string()>{w.create}</a> };
     let form = if page.targets.is_empty() {
@@ -35,7 +37,8 @@ pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
         let targets = page.targets.into_iter().map(|name| view! { <option>{name}</option> }).collect_view();
         view! {
             <form class="stack tight" method="post" action=routes::restore_backup(&page.ensemble).to_string()>
-                <Field name="at" label=w.which value=newest choices=backups/>
+                {emptied}
+                <Field name="at" label=w.which value=selected choices=backups/>
                 <div class="field">
                     <label for="into">{w.into}</label>
                     <select class="in" id="into" name="into" required=""><option value="">"–"</option>{targets}</select>

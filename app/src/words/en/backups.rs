@@ -20,6 +20,7 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     precedes_drop: "Kept longer, because the next backup holds much less or is incomplete.",
     restore: "Restore and compare",
     restore_title: "Restore",
+    newest_is_empty: "The newest backup is nearly empty, so the last one with data is selected.",
     restore_hint: "A backup is restored only into an empty ensemble, so you can rehearse this at any time.",
     which: "Backup",
     into: "Into",
@@ -70,6 +71,9 @@ pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
         }
         BackupObstacle::NotEmpty => {
             ("The ensemble to restore into is not empty.", "Create a new ensemble, or download the backup and import it.")
+        }
+        BackupObstacle::NewestIsEmpty => {
+            ("The newest backup is nearly empty, unlike an earlier one.", "Name the backup to restore with --at (REST: at).")
         }
         BackupObstacle::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
         BackupObstacle::NoSnapshots => {

@@ -10,7 +10,7 @@ use app::{
         EnsembleName, Verb,
         access::Scope,
         audit::AuditAction,
-        backup::{BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+        backup::{Backup, BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
     },
 };
 use futures::future::join_all;
@@ -45,6 +45,9 @@ impl Services {
     pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
+        if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
+            return Err(blocked(BackupObstacle::NewestIsEmpty));
+        }
         let backup_at = backup.at;
         let Ok(Scope::Ensemble(into)) = form.into.trim().parse() else { return Err(blocked(BackupObstacle::NoTarget)) };
         cx.authorize(Verb::Admin, &into)?;

@@ -79,6 +79,13 @@ async fn empty_backups_do_not_push_out_the_last_one_with_data() {
     let kept = source.backups().await.remove(1);
     assert_eq!([&kept["at"], &kept["znodes"], &kept["precedesDrop"]], [&good["at"], &json!(11), &json!(true)]);
     assert_eq!(fs::read_dir(source.folder.path().join(source.ensemble.name().to_string())).unwrap().count(), 2);
+
+    // The emptied ensemble is a target like any other.
+    let own = source.ensemble.name().to_string();
+    let (code, output) = source.command("restore", &[&own, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("--at"), "{code} {output}");
+    until("the page offers the one with data", 60, async || source.page().await.contains("the last one with data is selected")).await;
+    assert_eq!(source.command("restore", &[&own, "--at", good["at"].as_str().unwrap(), "--reason", "x"]).await.0, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
