@@ -47,15 +47,18 @@ pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>
     if !is_json && !is_zkui {
         return Err(other_kind(&first));
     }
+    if is_json {
+        json::check_parsed_size(start, limits.in_memory)?;
+    }
     let is_json_lines = json::is_own_line(start);
     let lines = iter::once(Ok(first)).chain(lines);
     if is_json_lines {
-        let znodes = lines.map(|line| json::read_line(&line?));
+        let znodes = lines.map(move |line| json::read_line(&line?, limits.in_memory));
         let until_error = znodes.scan(false, |has_failed, znode| (!std::mem::replace(has_failed, znode.is_err())).then_some(znode));
         return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
     }
     let lines = within(lines, limits.in_memory);
-    let tree = if is_json { json::read_document(lines)? } else { zkui::read(lines)? };
+    let tree = if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
     let (reserved, own): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| format!("{path}/").starts_with("/zookeeper/"));
     if own.is_empty() {
         return Err(ZnodeFault::File(FileFault::Empty));

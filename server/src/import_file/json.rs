@@ -13,12 +13,32 @@ use super::{Line, Result, Tree, at_line, shorten};
 const PERMISSIONS: [(char, u64, &str); 5] =
     [('c', 4, "create"), ('d', 8, "delete"), ('r', 1, "read"), ('w', 2, "write"), ('a', 16, "admin")];
 
+/// Refuses JSON whose values would take more than 20 times the limit for its text, as a long list of tiny objects does.
+pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
+    let (mut parsed_bytes, mut is_in_string) = (0, false);
+    let mut bytes = text.bytes();
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'\\' if is_in_string => drop(bytes.next()),
+            b'"' => is_in_string = !is_in_string,
+            _ if is_in_string => {}
+            // A node of a B-tree, a new `Vec`, and one more value.
+            b'{' => parsed_bytes += 640,
+            b'[' => parsed_bytes += 128,
+            b',' => parsed_bytes += 64,
+            _ => {}
+        }
+    }
+    if parsed_bytes / 20 > max_text_bytes { Err(ZnodeFault::File(FileFault::TooManyValues)) } else { Ok(()) }
+}
+
 /// Whether a first line is one of JSON lines.
 pub fn is_own_line(text: &str) -> bool {
     text.starts_with('{') && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
 }
 
-pub fn read_line(line: &Line) -> Result<Value> {
+pub fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
+    check_parsed_size(&line.text, max_bytes).map_err(|fault| at_line(line.number, fault))?;
     let znode: Value = serde_json::from_str(line.text.trim()).map_err(|_| ZnodeFault::Line { line: line.number, fault: None })?;
     check(&znode).map_err(|fault| at_line(line.number, fault))?;
     Ok(znode)
@@ -52,7 +72,7 @@ pub fn check(znode: &Value) -> Result<ZnodePath> {
 }
 
 /// Reads one JSON value, or several in a row.
-pub fn read_document(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {
+pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> Result<Tree> {
     let mut text = String::new();
     let mut numbers = Vec::new();
     for line in lines {
@@ -60,6 +80,7 @@ pub fn read_document(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> 
         text.extend([line.text.as_str(), "\n"]);
         numbers.push(line.number);
     }
+    check_parsed_size(&text, max_bytes)?;
     let mut entries = Entries::default();
     for value in Deserializer::from_str(&text).into_iter::<Value>() {
         let value = value.map_err(|error| {

@@ -115,3 +115,14 @@ proptest! {
         prop_assert_eq!(znodes(&if is_packed { gzip(&bytes) } else { bytes }), Ok(expected));
     }
 }
+
+#[test]
+fn many_tiny_objects_are_refused_before_they_are_parsed() {
+    let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
+    for separator in [",", ",\n"] {
+        let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
+        assert_eq!(read(objects.as_bytes(), limits).err(), Some(ZnodeFault::File(FileFault::TooManyValues)));
+    }
+    let braces = json!([{ "path": "/a", "text": "{\",".repeat(400_000) }]).to_string();
+    assert_eq!(read(braces.as_bytes(), limits).unwrap().znodes.count(), 1);
+}

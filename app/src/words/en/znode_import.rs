@@ -39,6 +39,9 @@ pub fn file_fault(fault: &FileFault) -> String {
         FileFault::Unknown => "Unknown format. Import an export of Menagerie, ZooNavigator, zk-shell or zkui.".into(),
         FileFault::Damaged => "The file is cut off or damaged. Download or export it again.".into(),
         FileFault::Encoding => "The text is neither UTF-8 nor UTF-16. Save the file as UTF-8.".into(),
+        FileFault::TooManyValues => {
+            "Too many JSON values to hold at once. menagerie znodes import takes more, and JSON lines of any size.".into()
+        }
         FileFault::TooLarge { most } => format!("More than {}. menagerie znodes import takes JSON lines of any size.", bytes(*most)),
         FileFault::UnknownKey { key } => format!("Unknown key “{key}”. Menagerie's keys are path, text, base64, null, acl and sequence."),
         FileFault::WrongValue { key } => format!("The value of “{key}” is missing or invalid."),

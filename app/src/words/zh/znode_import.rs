@@ -42,6 +42,7 @@ pub fn file_fault(fault: &FileFault) -> String {
         FileFault::Unknown => "未知格式。请导入 Menagerie、ZooNavigator、zk-shell 或 zkui 导出的文件。".into(),
         FileFault::Damaged => "文件不完整或已损坏。请重新下载或导出。".into(),
         FileFault::Encoding => "文本既不是 UTF-8 也不是 UTF-16。请将文件另存为 UTF-8。".into(),
+        FileFault::TooManyValues => "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多，JSON Lines 不限大小。".into(),
         FileFault::TooLarge { most } => format!("超过 {}。menagerie znodes import 可导入任意大小的 JSON Lines。", bytes(*most)),
         FileFault::UnknownKey { key } => format!("未知的键“{key}”。Menagerie 的键为 path、text、base64、null、acl 和 sequence。"),
         FileFault::WrongValue { key } => format!("“{key}”的值缺失或无效。"),

@@ -128,6 +128,8 @@ pub enum FileFault {
     Encoding,
     /// More than so many bytes, unpacked.
     TooLarge { most: u64 },
+    /// More JSON values than fit into memory.
+    TooManyValues,
     /// A key that its format doesn't have.
     UnknownKey { key: String },
     /// A key that is missing, or has a value of another type.
