@@ -32,7 +32,7 @@ fn Body(page: ImportPage) -> impl IntoView {
     let w = &words().znode_import;
     let action = routes::import_znodes(&page.ensemble).to_string();
     let back = routes::znode(&page.ensemble, "").to_string();
-    let (to, replace) = page.found.as_ref().map(|found| (found.to.clone(), found.replace)).unwrap_or_default();
+    let (to, acl, replace) = page.found.as_ref().map(|found| (found.to.clone(), found.acl.clone(), found.replace)).unwrap_or_default();
     view! {
         {page.found.map(|found| view! { <Found found action=action.clone()/> })}
         <section class="panel">
@@ -43,6 +43,7 @@ fn Body(page: ImportPage) -> impl IntoView {
                     <p class="hint" id="file-note">{(w.file_hint)(page.most)}</p>
                 </div>
                 <Field name="to" label=w.to value=to hint=w.to_hint/>
+                <Field name="acl" label=words().backups.substitute value=acl hint=words().backups.substitute_hint rows=2/>
                 <label class="check"><input type="checkbox" name="replace" value="yes" checked=replace/><span>{w.replace}</span></label>
                 <div class="row">
                     <button class="btn primary">{w.check}</button>
@@ -73,6 +74,7 @@ fn Found(found: ImportFound, action: String) -> impl IntoView {
             <form class="stack" method="post" enctype="multipart/form-data" action=action>
                 <textarea name="lines" hidden="">{textarea_text(&found.lines)}</textarea>
                 <input type="hidden" name="to" value=found.to.clone()/>
+                <input type="hidden" name="acl" value=found.acl.clone()/>
                 {found.replace.then(|| view! { <input type="hidden" name="replace" value="yes"/> })}
                 <Differences rows=found.rows.clone() here=w.in_file there=w.now can_carry=true/>
                 {(!found.is_all).then(|| view! { <p class="soft">{w.first_only}</p> })}

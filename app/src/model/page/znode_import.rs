@@ -23,6 +23,8 @@ pub struct ImportFound {
     pub lines: String,
     /// Where its first znode goes; empty for the path that it has.
     pub to: String,
+    /// The entries that replace hidden digests, as they were typed.
+    pub acl: String,
     /// Whether znodes that hold something else are replaced.
     pub replace: bool,
     /// Znodes that are missing.

@@ -34,7 +34,7 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     no_counters: "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
     ledgers: ["This backup holds BookKeeper's metadata.", "Bookies that switch to it delete all ledgers that are newer than the backup."],
     substitute: "Substitute ACL",
-    substitute_hint: "Only for a backup with hidden digests: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
+    substitute_hint: "Only where digests are hidden: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
     compare: "Compare with the original",
     switch: "Writes after the backup are lost. To switch, restart the clients with this address:",
 };

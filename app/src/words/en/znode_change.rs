@@ -195,7 +195,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper rejected the ACL of {path}."), "Check that the servers support its schemes."),
         ZnodeObstacle::HiddenAcl => so(
             format!("The ACL of {path} can't be read completely."),
-            "Menagerie lacks ADMIN permission there, so digests are hidden. To import it, use --substitute-acl.",
+            "Menagerie lacks ADMIN permission there, so digests are hidden. To import it, give a substitute ACL (--substitute-acl).",
         ),
         ZnodeObstacle::LocksOut => so(
             format!("This ACL may lock Menagerie out of {path}."),

@@ -34,7 +34,7 @@ pub const BACKUPS: BackupsWords = BackupsWords {
     no_counters: "此备份没有顺序计数器，顺序节点的编号可能被重复使用。",
     ledgers: ["此备份包含 BookKeeper 的元数据。", "切换到它的 bookie 会删除所有比备份新的 ledger。"],
     substitute: "替代 ACL",
-    substitute_hint: "仅用于摘要被隐藏的备份：这些条目将取代它们。每行一条，例如 sasl:kafka:cdrwa。",
+    substitute_hint: "仅在摘要被隐藏时需要：这些条目将取代它们。每行一条，例如 sasl:kafka:cdrwa。",
     compare: "与原集群比较",
     switch: "备份之后的写入不会恢复。如需切换，请使用此地址重启客户端：",
 };

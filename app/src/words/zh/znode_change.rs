@@ -182,9 +182,10 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             "它们是新建的，或包含临时、不可读或过多的 znode。请逐个处理。",
         ),
         ZnodeObstacle::BadAcl => so(format!("ZooKeeper 拒绝了 {path} 的 ACL。"), "请检查服务器是否支持其中的 scheme。"),
-        ZnodeObstacle::HiddenAcl => {
-            so(format!("无法完整读取 {path} 的 ACL。"), "Menagerie 在该处没有 ADMIN 权限，摘要被隐藏。如要导入，请使用 --substitute-acl。")
-        }
+        ZnodeObstacle::HiddenAcl => so(
+            format!("无法完整读取 {path} 的 ACL。"),
+            "Menagerie 在该处没有 ADMIN 权限，摘要被隐藏。如要导入，请提供替代 ACL（--substitute-acl）。",
+        ),
         ZnodeObstacle::LocksOut => so(
             format!("此 ACL 可能使 Menagerie 无法再访问 {path}。"),
             "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在下方确认。",

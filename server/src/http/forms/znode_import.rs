@@ -28,7 +28,7 @@ use crate::{
     import_file::{self, Limits},
     service::{
         Services,
-        znode::{FILE, Imported, Record, invalid},
+        znode::{FILE, Imported, Record, invalid, substitute_acl},
     },
 };
 
@@ -41,6 +41,8 @@ struct Sent {
     lines: String,
     skipped: Vec<String>,
     to: String,
+    /// Entries that replace hidden digests.
+    acl: String,
     replace: bool,
     /// Only with what was checked before.
     reason: Option<String>,
@@ -93,11 +95,11 @@ pub async fn import_znodes(
 }
 
 async fn check(services: &Arc<Services>, cx: &OpContext, name: &EnsembleName, records: Vec<Record>, sent: Sent) -> Result<ImportFound> {
-    let Sent { lines, skipped, to, replace, .. } = sent;
+    let Sent { lines, skipped, to, acl, replace, .. } = sent;
     let (rows, is_all) = services.compare_file(cx, name, &records).await?;
     let Imported { created, replaced, same, conflicts, counters_behind, .. } =
         services.import_znodes(cx, name, records, (replace, "", true)).await?;
-    Ok(ImportFound { lines, to, replace, created, replaced, same, conflicts, counters_behind, skipped, rows, is_all })
+    Ok(ImportFound { lines, to, acl, replace, created, replaced, same, conflicts, counters_behind, skipped, rows, is_all })
 }
 
 async fn read(request: Request) -> Result<Sent> {
@@ -107,6 +109,7 @@ async fn read(request: Request) -> Result<Sent> {
         match name.as_str() {
             "file" | "lines" => read_file(&bytes, &mut sent).map_err(|fault| wrong(FieldFault::Znode(fault)))?,
             "to" => sent.to = text(),
+            "acl" => sent.acl = text(),
             "replace" => sent.replace = true,
             "on" => sent.chosen.extend(ZnodePath::parse_input(&text())),
             "only" => sent.only_chosen = true,
@@ -133,6 +136,10 @@ fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFaul
 /// The znodes of the lines, below another path where one is given.
 fn records(sent: &Sent) -> Result<Vec<Record>> {
     let mut records = sent.lines.lines().map(|line| api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
+    let substitute = substitute_acl(&sent.acl)?;
+    for record in &mut records {
+        record.substitute_hidden_digests(&substitute);
+    }
     if !sent.to.is_empty() {
         let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());

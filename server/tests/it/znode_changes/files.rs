@@ -94,3 +94,17 @@ async fn export_refuses_names_that_the_file_system_confuses() {
     assert!(code != 0 && said.contains("this file system"), "{said}");
     assert_eq!(fs::read(folder.path().join("App/%data")).unwrap(), b"upper");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn page_imports_hidden_digests_with_a_substitute_acl() {
+    let desk = Desk::new("substitute").await;
+    edits(&desk.panel).await;
+    let line = json!({ "path": desk.at("/a"), "acl": ["world:anyone:r", "digest:app:x:cdrwa"] }).to_string();
+    for (acl, is_refused) in [("", true), ("ip:10.0.0.1:a", false)] {
+        let (kind, body) = multipart(&[("lines", line.as_bytes()), ("acl", acl.as_bytes()), ("reason", b"x")]);
+        let form = desk.panel.client.post(format!("{}{}/znodes/import", desk.panel.url, desk.address));
+        let answer = form.header("sec-fetch-site", "same-origin").header("content-type", kind).body(body).send().await.unwrap();
+        assert_eq!(TestPanel::leads_to(&answer).contains("problem="), is_refused, "{acl}");
+    }
+    assert_eq!(desk.kazoo(&["result = [entry.id.id for entry in zk.get_acls(root + '/a')[0]]"]).await, json!(["anyone", "10.0.0.1"]));
+}
