@@ -2,7 +2,9 @@
 
 use std::error::Error;
 
-use openidconnect::{ClaimsVerificationError, DiscoveryError, RequestTokenError, StandardErrorResponse, core::CoreErrorResponseType};
+use openidconnect::{
+    ClaimsVerificationError, DiscoveryError, RequestTokenError, StandardErrorResponse, core::CoreErrorResponseType as Code,
+};
 
 /// What went wrong.
 #[derive(Debug, thiserror::Error)]
@@ -16,7 +18,7 @@ pub enum Fault {
     /// It refuses this person or this session, in its own words.
     #[error("refused: {0}")]
     Refused(String),
-    /// It answers a renewal with an OAuth error and a status of 500 or above.
+    /// It answers a renewal with an error that may be about this person, or may pass.
     #[error("fails: {0}")]
     Failing(String),
     /// A renewal gave new tokens, but no user info.
@@ -61,16 +63,24 @@ impl From<DiscoveryError<reqwest::Error>> for Fault {
     }
 }
 
-type TokenError = RequestTokenError<reqwest::Error, StandardErrorResponse<CoreErrorResponseType>>;
+type TokenError = RequestTokenError<reqwest::Error, StandardErrorResponse<Code>>;
 
 impl Fault {
     /// Judges a failed renewal. dex calls a revoked refresh token `invalid_request`, where the standard has `invalid_grant`.
     pub(super) fn of_renewal(error: TokenError, status: u16) -> Self {
         match &error {
             RequestTokenError::ServerResponse(said) if status >= 500 => Self::Failing(said.to_string()),
-            RequestTokenError::ServerResponse(said) if status == 400 && *said.error() == CoreErrorResponseType::InvalidRequest => {
+            RequestTokenError::ServerResponse(said) if status == 400 && *said.error() == Code::InvalidRequest => {
                 Self::Refused(said.to_string())
             }
+            // Such as 403 `access_denied` for a blocked person. An error about the client would sign everybody out.
+            RequestTokenError::ServerResponse(said)
+                if !matches!(said.error(), Code::InvalidGrant | Code::InvalidClient | Code::UnauthorizedClient) && status != 429 =>
+            {
+                Self::Failing(said.to_string())
+            }
+            // A gateway's 502 to 504 is an outage, which signs nobody out.
+            RequestTokenError::Parse(..) | RequestTokenError::Other(_) if status == 500 => Self::Failing(causes(&error)),
             _ => error.into(),
         }
     }
@@ -80,9 +90,7 @@ impl From<TokenError> for Fault {
     fn from(error: TokenError) -> Self {
         match error {
             RequestTokenError::Request(error) => Self::Silent(causes(&error)),
-            RequestTokenError::ServerResponse(said) if *said.error() == CoreErrorResponseType::InvalidGrant => {
-                Self::Refused(said.to_string())
-            }
+            RequestTokenError::ServerResponse(said) if *said.error() == Code::InvalidGrant => Self::Refused(said.to_string()),
             other => Self::unreadable(other),
         }
     }
@@ -107,6 +115,9 @@ mod tests {
         assert!(matches!(judge("invalid_grant", 400), Fault::Refused(_)));
         assert!(matches!(judge("invalid_request", 400), Fault::Refused(_)));
         assert!(matches!(judge("invalid_request", 500), Fault::Failing(_)));
+        assert!(matches!(judge("access_denied", 403), Fault::Failing(_)));
+        let html = |status| Fault::of_renewal(RequestTokenError::Other("text/html".into()), status);
+        assert!(matches!((html(500), html(503)), (Fault::Failing(_), Fault::Unreadable(_))));
         assert!(matches!(judge("invalid_client", 400), Fault::Unreadable(_)));
     }
 }
