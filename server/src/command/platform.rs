@@ -45,6 +45,16 @@ pub enum Package {
     Remove(OfPackage),
     /// Delete a package that failed to install, and enable the previous one.
     Heal(OfPackage),
+    /// Give an ensemble the enabled package. Its operator may then restart members in its own order.
+    Update {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Take back an update that OpenSaola can't carry out.
+        #[arg(long)]
+        take_back: bool,
+        #[command(flatten)]
+        confirm: Confirm,
+    },
 }
 
 /// A package that is not published yet.

@@ -34,7 +34,9 @@ use crate::support::{
     operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
     packages::{example, platform, tar_gz},
     panel::{TestPanel, config, test_cluster},
+    people::program,
     postgres::TestDatabase,
+    shell::Shell,
     writer::Writer,
 };
 use crate::{
@@ -156,7 +158,7 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
 
     drop(writer);
     an_update_that_cannot_be_made_is_named_and_taken_back(services, &ensemble).await;
-    let (old, new) = it_is_given_the_package_that_is_enabled(services, &ensemble).await;
+    let (old, new) = it_is_given_the_package_that_is_enabled(&panel, &ensemble).await;
 
     let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
     succeeded(&ended(services, &id, 120).await);
@@ -174,15 +176,20 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
 
 /// Another version of the package is published, and the ensemble is changed by that one from then on. Nothing else about it is another, so no member
 /// is restarted. Answers the names of both packages.
-async fn it_is_given_the_package_that_is_enabled(services: &Arc<Services>, ensemble: &TestEnsemble) -> (String, String) {
+async fn it_is_given_the_package_that_is_enabled(panel: &TestPanel, ensemble: &TestEnsemble) -> (String, String) {
+    let services = &panel.panel.services;
     let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
     let archive = tar_gz(&example("1.3.1-8.0.1"));
     let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("it is clean");
     assert_eq!(settled, Settled::Done);
     let plan = services.plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.to.as_str(), plan.obstacle.clone()), (check.name.as_str(), None));
-    let update = ConfirmedUpdate { takes_back: false, reason: "the newer one", seen: Some(&plan.seen) };
-    assert_eq!(services.update_package(&admin(), &name, update).await.unwrap(), Settled::Done);
+    panel.sign_in().await;
+    let shell = Shell::new(&panel.url, &program(panel, "admin", "test").await.secret);
+    let update = async |flags: &[&str]| shell.says(&[&["package", "update", &name.to_string()], flags].concat()).await;
+    let (code, planned) = update(&["--dry-run"]).await;
+    assert!(code == 0 && planned.contains(&format!("--plan {}", plan.seen)), "{code} {planned}");
+    assert_eq!(update(&["--reason", "the newer one", "--plan", &plan.seen]).await, (0, format!("{} to {}: done\n", plan.from, plan.to)));
     let packages = services.list_packages(&admin()).clusters.remove(0).packages;
     assert!(packages.iter().any(|package| package.name == check.name && package.users.contains(&name)), "{packages:?}");
     assert_eq!(services.plan_package_update(&admin(), &name, None).unwrap().obstacle, Some(PackageObstacle::SamePackage));

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{Archive, Confirm, New, OfOperator, OfPackage, Operator, Package, pack, table};
 use crate::command::{
     Failure, Output,
-    ask::{all, parts, show},
+    ask::{all, below, parts, show},
     client::Remote,
 };
 
@@ -31,6 +31,11 @@ pub async fn package(remote: &Remote, out: Output, ask: &Package) -> Result<(), 
         Package::Disable(wanted) => of_package(remote, out, wanted, "disable").await,
         Package::Remove(wanted) => of_package(remote, out, wanted, "remove").await,
         Package::Heal(wanted) => of_package(remote, out, wanted, "heal").await,
+        Package::Update { ensemble, take_back, confirm } => {
+            let update = send(remote, &below(ensemble, &["package"])?, json!({ "takeBack": take_back }), confirm).await?;
+            show(out, &update, table::update)?;
+            outcome(&update)
+        }
     }
 }
 
@@ -82,15 +87,23 @@ async fn create(remote: &Remote, out: Output, new: &New) -> Result<(), Failure> 
     change(remote, out, &["clusters", cluster, "operators"], body, &new.confirm).await
 }
 
-async fn change(remote: &Remote, out: Output, path: &[&str], mut body: Value, confirm: &Confirm) -> Result<(), Failure> {
+async fn change(remote: &Remote, out: Output, path: &[&str], body: Value, confirm: &Confirm) -> Result<(), Failure> {
+    ended(out, &send(remote, path, body, confirm).await?)
+}
+
+async fn send(remote: &Remote, path: &[&str], mut body: Value, confirm: &Confirm) -> Result<Value, Failure> {
     body["reason"] = confirm.reason.clone().into();
     body["plan"] = confirm.plan.clone().into();
     let query: &[(&str, &str)] = if confirm.dry_run { &[("dryRun", "true")] } else { &[] };
-    ended(out, &remote.post(path, query, &body).await?)
+    remote.post(path, query, &body).await
 }
 
 fn ended(out: Output, change: &Value) -> Result<(), Failure> {
     show(out, change, table::change)?;
+    outcome(change)
+}
+
+fn outcome(change: &Value) -> Result<(), Failure> {
     match (change["state"].as_str(), change["blockedBy"].as_str()) {
         (_, Some(why)) => Err(Failure::Blocked(format!("it would be refused: {why}"))),
         (Some("waiting"), _) => Err(Failure::Failed("it is written, and OpenSaola has not done it within 30 s".into())),

@@ -75,6 +75,15 @@ pub fn change(change: &Value) -> String {
     format!("{head}{writes}{own}{replaces}{warnings}{blocked}{plan}")
 }
 
+pub fn update(update: &Value) -> String {
+    let head = format!("{} to {}: {}", field(update, "from"), field(update, "to"), field(update, "state"));
+    match update["blockedBy"].as_str() {
+        Some(why) => format!("{head}\nblocked {why}"),
+        None if update["state"] == "planned" => format!("{head}\n\nTo confirm exactly this: --plan {}", field(update, "plan")),
+        None => head,
+    }
+}
+
 /// A write to a package's Secret is an object, one to an operator a sentence.
 fn written(write: &Value) -> String {
     match (write.as_str(), write["annotate"].as_str()) {
