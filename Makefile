@@ -13,7 +13,7 @@ demo: ## two local clusters with living ensembles, and the panel on http://127.0
 demo-down: ## takes the demo away again, whole
 	@$(LOCAL)/demo.sh down
 
-test: ## format, clippy, and all tests that need no kubelet; FILTER=text runs only the tests with that in their name
+test: ## format, clippy, and the tests that need neither a kubelet nor root; FILTER=text runs only the tests with that in their name
 	@$(TIERS)/fast.sh $(if $(FILTER),test $(FILTER),all)
 
 test-external: ## the tests against dex, Alertmanager, Prometheus and PgBouncer; takes FILTER; needs root, Debian and Go

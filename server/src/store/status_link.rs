@@ -89,10 +89,18 @@ impl Store {
             from.to_datetime(),
         );
         let rows = ask("read verdicts", rows.fetch_all(&self.pool)).await?.into_iter();
-        let underway = |word: Option<String>| serde_json::from_str(&word?).ok();
-        // Left out, a row would count as more time of the verdict before it.
-        let health = |word: Option<String>| serde_json::from_str(&word.unwrap_or_default()).unwrap_or(Health::Unknown);
-        Ok(rows.map(|row| (row.at.into(), health(row.health), underway(row.underway))).collect())
+        let verdicts = rows.map(|row| {
+            let at = Timestamp::from(row.at);
+            let place = || format!("state of {name} at {}", at.rfc3339());
+            let health = serde_json::from_str(&row.health.unwrap_or_default());
+            let underway = row.underway.as_deref().map(serde_json::from_str).transpose();
+            if let Some(error) = health.as_ref().err().or(underway.as_ref().err()) {
+                self.unreadable.record("timeline", place(), error);
+            }
+            // Left out, a row would count as more time of the verdict before it.
+            (at, health.unwrap_or(Health::Unknown), underway.unwrap_or_default())
+        });
+        Ok(verdicts.collect())
     }
 
     /// The days since then on which any of its numbers were recorded.
