@@ -215,8 +215,8 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
             "This change can't be undone.".into(),
             "The earlier data was too large to store, is configured as secret, or is older than 30 days.",
         ),
-        ZnodeObstacle::NoUndo(_) => {
-            so("Nothing was changed: no undo can be stored after all.".into(), "Confirm again to go on without one.")
+        ZnodeObstacle::NoUndo(reason) => {
+            so(format!("Nothing was changed: no undo can be stored. {}", no_undo(reason)), "Confirm again to go on without one.")
         }
         ZnodeObstacle::NotCompleted => so("This change can't be undone.".into(), "It failed, or its outcome is unknown."),
         ZnodeObstacle::Superseded => so(format!("{path} was changed again since."), "Edit it instead."),
