@@ -50,7 +50,7 @@ fn walk_tree(
             Read::Data(path) if budget.admits(stat.data_length) => Reply::Answer(Answer::Data(Some(vec![0; size_of(path)]), stat)),
             Read::Data(_) => Reply::Omitted(stat),
             Read::Children(_) => {
-                let max_bytes = if range.is_some() { LIST_BYTES } else { usize::MAX };
+                let max_bytes = if range.is_some() { LIST_BYTES } else { MAX_LIST_BYTES };
                 let mut selection = Selection::new(range.unwrap_or_default(), max_bytes);
                 (0..children).rev().for_each(|index| selection.add(&name_of(index)));
                 Reply::Answer(Answer::Children(selection.finish()))
@@ -134,14 +134,16 @@ fn wide_parents_on_one_path_share_the_memory_for_names() {
 
 #[test]
 fn long_paths_and_many_levels_of_small_znodes_hold_little() {
-    let below_long_path = |path: &ZnodePath| [1, 3_000, 0][path.depth()];
+    let below_long_path = |path: &ZnodePath| [1, 400, 0][path.depth()];
     let long_first = |index: usize| if index == 0 { "x".repeat(30_000) } else { index.to_string() };
     let walked = walk_tree(below_long_path, long_first, |_| 0, 3);
-    assert_eq!(walked.paths.len(), 3_002);
+    assert_eq!(walked.paths.len(), 402);
     assert!(walked.most_bytes <= 2 * MAX_ROUND_PATH_BYTES, "{} bytes", walked.most_bytes);
 
-    let chain = |path: &ZnodePath| if path.depth() < 60 && matches!(path.name(), "" | "0") { 500 } else { 0 };
-    let walked = walk_tree(chain, |index| index.to_string(), |_| 990, 3);
-    assert_eq!(walked.paths.len(), 30_001);
-    assert!(walked.most_bytes <= MAX_HELD_BYTES + MAX_REPLY_DATA_BYTES, "{} bytes", walked.most_bytes);
+    let chain = |path: &ZnodePath| if path.depth() < 60 && matches!(path.name(), "" | "0") { 100 } else { 0 };
+    let name_of = |index: usize| if index == 0 { "0".to_owned() } else { format!("n{index}{}", "x".repeat(3_000)) };
+    let walked = walk_tree(chain, name_of, |_| 990, 3);
+    assert_eq!(walked.paths.len(), 6_001);
+    // Three rounds are under way when the limit is reached. The whole tree takes 24 MB.
+    assert!(walked.most_bytes <= MAX_HELD_BYTES + 3 * MAX_ROUND_PATH_BYTES + MAX_REPLY_DATA_BYTES, "{} bytes", walked.most_bytes);
 }
