@@ -31,7 +31,7 @@ use app::{
     model::{
         EnsembleName, Verb,
         page::{Held, ZnodePage},
-        znode::{Acl, DataView, Stat, ZnodePath, ZnodeQuery},
+        znode::{Acl, DataView, PathFault, Stat, ZnodePath, ZnodeQuery},
         znode_change::{MOST_BYTES, ZnodeDeed},
     },
 };
@@ -63,6 +63,8 @@ const DEEP: usize = 32;
 const PATIENCE: Duration = Duration::from_secs(1);
 /// Questions about single znodes that are under way at a time.
 const AT_ONCE: usize = 64;
+/// The length of a cursor times its depth: a resumed walk holds the path of each ancestor.
+const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 impl Services {
     /// A znode for a person, with what can be done to it, what was, and who holds it. They begin at the root: whoever may read only below some paths comes to
@@ -211,7 +213,8 @@ fn parse(path: &str) -> Result<ZnodePath> {
 
 /// Parses the path at which a walk goes on. The walk produced it, so it may be deeper or longer than a path that people can open.
 fn parse_cursor(path: &str) -> Result<ZnodePath> {
-    ZnodePath::parse(path).map_err(|fault| {
+    let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
+    if is_too_long { Err(PathFault::TooLong) } else { ZnodePath::parse(path) }.map_err(|fault| {
         Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not read the path to continue after")
     })
 }

@@ -110,7 +110,8 @@ impl Walk {
                     frontier.drop_distant_names();
                 }
                 Err(ReadError::NoAuth) if denied_ancestor.is_none() => denied_ancestor = Some(path.clone()),
-                Err(ReadError::NoNode | ReadError::NoAuth) => {}
+                Err(ReadError::NoAuth) => {}
+                Err(ReadError::NoNode) => break,
                 Err(error) => return Err(error),
             }
         }

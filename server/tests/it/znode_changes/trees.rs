@@ -243,3 +243,12 @@ async fn znodes_with_large_acls_are_all_exported_and_too_large_to_copy() {
     let expected: Vec<String> = [desk.at("/t")].into_iter().chain((0..70).map(|n| desk.at(&format!("/t/{n:02}")))).collect();
     assert_eq!((code, json!(paths)), (0, json!(expected)));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cursor_whose_ancestors_would_fill_the_memory_is_refused() {
+    let desk = Desk::new("cursor").await;
+    for (levels, expected) in [(1_000, 200), (5_000, 422)] {
+        let address = format!("{}/znode/export?path={}&after={}", desk.address, desk.at(""), desk.at(&"/a".repeat(levels)));
+        assert_eq!(desk.editor.get(&address).await.0, expected, "{levels} levels");
+    }
+}
