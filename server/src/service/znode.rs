@@ -197,6 +197,11 @@ fn acl_bytes(acl: &[Acl]) -> usize {
     acl.iter().map(|entry| size_of::<Acl>() + entry.scheme.len() + entry.id.len()).sum()
 }
 
+/// Whether the ID of an ACL entry names one of these users.
+fn is_of_user(entry: &Acl, users: &[String]) -> bool {
+    users.iter().any(|user| entry.id.split(':').next() == Some(user))
+}
+
 /// Where whoever may read only below a znode comes to.
 fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Option<ZnodePath> {
     let reach = cx.rights().paths(Verb::ZnodeRead, name);

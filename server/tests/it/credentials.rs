@@ -1,9 +1,18 @@
 //! Ensembles whose ACLs ask who a client is: read and changed with a credential, by those whom it is for and by nobody else.
 
+use app::{
+    error::AppError,
+    model::{
+        access::{Binding, Role, Scope},
+        page::CompareQuery,
+        znode_change::ZnodeObstacle,
+    },
+};
 use serde_json::json;
 
 use crate::support::credentials::{add, guarded, read};
 use crate::support::{
+    actor,
     ensemble::{Shape, TestEnsemble},
     members::Members,
     operations::serves,
@@ -102,4 +111,28 @@ async fn editor_of_one_path_uses_the_editors_credential_only_there() {
 
     assert!(mei.read(&format!("{ensemble}/znodes?path={own}")).await.contains("a secret plan"));
     assert_eq!(mei.get(&format!("{ensemble}/znodes?path={other}")).await.status(), 403);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hash_of_a_shared_credential_is_not_copied_to_where_exports_show_it() {
+    let (database, cluster) = (TestDatabase::new().await, test_cluster());
+    let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
+    let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
+    panel.sign_in().await;
+    let services = &panel.panel.services;
+    for ensemble in [&source, &target] {
+        serves(services, &ensemble.name()).await;
+    }
+    let admin = program(&panel, "admin", "*").await;
+    let scope = format!("test/{}", source.namespace);
+    add(&admin, json!({"kind": "digest", "name": "fleet", "password": "weak", "scope": scope, "usedFor": "znode_write"})).await;
+    let znode = json!({"path": "/own", "acl": ["auth::cdrwa", "world:anyone:cdrwa"], "reason": "x"});
+    assert_eq!(admin.post(&format!("/ensembles/{}/znode/create", source.name()), &znode).await.0, 200);
+
+    let roles = [&source, &target].map(|ensemble| Binding { role: Role::Editor, scope: Scope::Ensemble(ensemble.name()) });
+    let query = CompareQuery { path: "/".into(), with: target.name().to_string(), other: "/".into(), after: String::new() };
+    let copy = async |cx| services.carry_znodes(&cx, &source.name(), (&query, &["own".into()]), "x").await;
+    let refused = copy(actor::with_roles("editor", roles.into())).await.err().unwrap();
+    assert!(matches!(refused.kind, AppError::ZnodeBlocked { obstacle: ZnodeObstacle::HiddenAcl, .. }), "{refused:?}");
+    copy(actor::admin("admin")).await.unwrap();
 }

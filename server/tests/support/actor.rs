@@ -9,8 +9,11 @@ use uuid::Uuid;
 
 /// An administrator of everything, by name.
 pub fn admin(name: &str) -> OpContext {
-    let binding = Binding { role: Role::Admin, scope: Scope::Everything };
-    let entry = AccountEntry { name: name.into(), kind: AccountKind::Person, bindings: vec![binding] };
+    with_roles(name, vec![Binding { role: Role::Admin, scope: Scope::Everything }])
+}
+
+pub fn with_roles(name: &str, bindings: Vec<Binding>) -> OpContext {
+    let entry = AccountEntry { name: name.into(), kind: AccountKind::Person, bindings };
     let book = Book { revision: 1, accounts: HashMap::from([(Uuid::nil(), entry)]), tokens: HashMap::new() };
     let (_, book) = watch::channel(Arc::new(book));
     OpContext {

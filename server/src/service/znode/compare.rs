@@ -8,13 +8,13 @@ use app::{
         EnsembleName, Verb,
         access::Scope,
         page::{ComparePage, CompareQuery, Difference},
-        znode::ZnodePath,
+        znode::{Acl, ZnodePath},
         znode_change::ZnodeObstacle,
     },
 };
 use tokio::time::Instant;
 
-use super::{Imported, Record, Trouble, change::blocked, is_of_clients, parse, parse_cursor};
+use super::{Imported, Record, Trouble, acl_bytes, change::blocked, is_of_clients, is_of_user, parse, parse_cursor};
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -94,6 +94,9 @@ impl Services {
         let mut chosen: Vec<&str> = chosen.iter().map(String::as_str).collect();
         chosen.sort_by(|one, other| in_order(one, other));
         chosen.dedup();
+        // An export of the target must not show a hash that one of the source hides.
+        let [mut hidden_users, hidden_in_target] = [name, &with].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
+        hidden_users.retain(|user| !hidden_in_target.contains(user));
         let (mut records, mut bytes) = (Vec::new(), 0);
         for below in chosen {
             let (from, to) = (join(&path, below)?, join(&other, below)?);
@@ -102,7 +105,9 @@ impl Services {
             let session = self.session_of(cx, name, &from).await?;
             let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?, session.acl(&from).await?)) };
             let ((data, stat), acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
-            bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len);
+            let acl: Vec<Acl> =
+                acl.into_iter().map(|entry| if is_of_user(&entry, &hidden_users) { entry.masked() } else { entry }).collect();
+            bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len) + acl_bytes(&acl);
             if bytes > MAX_CARRIED_BYTES {
                 return Err(blocked(&path, ZnodeObstacle::TooManyBytes { most: MAX_CARRIED_BYTES as u64 }));
             }

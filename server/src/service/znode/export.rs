@@ -10,7 +10,7 @@ use app::model::{
 use tokio::time::sleep;
 
 use super::{
-    Trouble, parse, parse_cursor,
+    Trouble, is_of_user, parse, parse_cursor,
     piece::{Piece, Record, piece},
     route::{OF_BACKUPS, everywhere},
 };
@@ -85,7 +85,7 @@ impl Export {
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
         let shared_users = services.users_of_wider_credentials(rights, &self.name);
-        let is_hidden = |entry: &Acl| !may_write || shared_users.iter().any(|user| entry.id.split(':').next() == Some(user));
+        let is_hidden = |entry: &Acl| !may_write || is_of_user(entry, &shared_users);
         let piece = piece(&session, &mut walk, &is_hidden).await?;
         self.walk = (!piece.is_cut).then_some(walk);
         self.has_ended = piece.next.is_none();
