@@ -209,3 +209,16 @@ async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
     // The page offers an ensemble whose answer comes late.
     until("none is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_whose_first_write_was_refused_is_not_continued_into_live_data() {
+    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    source.back_up().await;
+    let (target, into) = source.target().await;
+    let address = target.client_address().await;
+    kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', read=True, admin=True)])"]).await;
+    assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 1);
+    kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', all=True)])", "zk.create('/in-use')"]).await;
+    let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("empty"), "{code} {output}");
+}

@@ -47,7 +47,13 @@ pub async fn run(
 
     passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
     passes.save_progress().await?;
-    passes.create(&mut target).await?;
+    if let Err(error) = passes.create(&mut target).await {
+        // If nothing was written, what the target holds at the next attempt belongs to clients.
+        if services.is_empty(cx, &into).await.unwrap_or(false) {
+            passes.restore.target_uid = None;
+        }
+        return Err(error);
+    }
 
     // Znodes that have their own ACLs by now may refuse to be read, so a comparison stands as long as nothing was created after it.
     let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
