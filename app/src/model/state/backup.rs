@@ -56,7 +56,7 @@ impl Backup {
         const MAX_ZNODES_WHEN_EMPTY: u64 = 3;
         let mut done = all.iter().filter(|backup| backup.state == BackupState::Done);
         let newest = done.next().filter(|newest| newest.znodes <= MAX_ZNODES_WHEN_EMPTY)?;
-        done.find(|earlier| earlier.znodes >= 2 * newest.znodes)
+        done.find(|earlier| earlier.znodes >= 2 * newest.znodes.max(1))
     }
 
     /// The name of its file: no colon, which other systems do not take.
@@ -199,4 +199,19 @@ pub enum BackupObstacle {
     SnapshotDenied,
     /// The server wrote one a moment ago.
     SnapshotTooSoon,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn last_backup_with_data_is_found_behind_empty_ones() {
+        let found = |counts: &[u64]| {
+            let done = |znodes: &u64| Backup { state: BackupState::Done, znodes: *znodes, ..Backup::begun(Timestamp::from_ms(0)) };
+            Backup::last_before_emptied(&counts.iter().map(done).collect::<Vec<_>>()).map(|backup| backup.znodes)
+        };
+        assert_eq!([found(&[0, 0, 40]), found(&[1, 1, 2]), found(&[3, 3, 9])], [Some(40), Some(2), Some(9)]);
+        assert_eq!([found(&[0, 0]), found(&[3, 4]), found(&[4, 900]), found(&[])], [None; 4]);
+    }
 }
