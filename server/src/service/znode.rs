@@ -43,7 +43,7 @@ pub use crate::zk::znodes::Counter;
 pub use change::{Changed, Confirmed, invalid, is_of_clients};
 pub use export::Export;
 pub use follow::Following;
-pub use import::{FILE, Imported, substitute_acl};
+pub use import::{FILE, Imported, substitute_acl, substitute_hidden_digests};
 pub use piece::{Piece, Record};
 
 use self::trouble::Trouble;

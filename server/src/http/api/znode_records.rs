@@ -29,7 +29,7 @@ use crate::{
     http::problem::Refusal,
     service::{
         Services,
-        znode::{Record, substitute_acl},
+        znode::{Record, substitute_acl, substitute_hidden_digests},
     },
 };
 
@@ -97,10 +97,7 @@ pub(super) async fn import(
     Body(body): Body<ImportZnodes>,
 ) -> Result<Json<ZnodesImported>, Refusal> {
     let mut records = body.znodes.into_iter().map(ZnodeRecord::read).collect::<Result<Vec<_>>>()?;
-    let substitute = substitute_acl(&body.substitute_acl.join("\n"))?;
-    for record in &mut records {
-        record.substitute_hidden_digests(&substitute);
-    }
+    substitute_hidden_digests(&mut records, &substitute_acl(&body.substitute_acl.join("\n"))?)?;
     let wanted = (body.replace, body.reason.as_str(), mode.dry_run);
     let counters = body.counters.into_iter().map(ZnodeCounter::read).collect::<Result<Vec<_>>>()?;
     let name = address.into();

@@ -28,7 +28,7 @@ use crate::{
     import_file::{self, Limits},
     service::{
         Services,
-        znode::{FILE, Imported, Record, invalid, substitute_acl},
+        znode::{FILE, Imported, Record, invalid, substitute_acl, substitute_hidden_digests},
     },
 };
 
@@ -136,10 +136,7 @@ fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFaul
 /// The znodes of the lines, below another path where one is given.
 fn records(sent: &Sent) -> Result<Vec<Record>> {
     let mut records = sent.lines.lines().map(|line| api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
-    let substitute = substitute_acl(&sent.acl)?;
-    for record in &mut records {
-        record.substitute_hidden_digests(&substitute);
-    }
+    substitute_hidden_digests(&mut records, &substitute_acl(&sent.acl)?)?;
     if !sent.to.is_empty() {
         let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());

@@ -13,7 +13,7 @@ use serde_json::json;
 use std::sync::Arc;
 
 use super::{
-    Trouble,
+    Trouble, acl_bytes,
     change::{Recorded, blocked, invalid, is_kept_from, is_of_clients},
     counters,
     piece::Record,
@@ -33,6 +33,8 @@ use crate::{
 pub const FILE: usize = 2_000_000;
 /// Conflicts that are named.
 const NAMED: usize = 20;
+/// The copies of a substitute ACL in one batch of records.
+const MAX_SUBSTITUTED_BYTES: usize = 12 << 20;
 
 /// What an import did, or would do.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -218,4 +220,18 @@ pub fn substitute_acl(text: &str) -> Result<Vec<Acl>> {
         return Err(wrong(ZnodeFault::bad_acl_entry(&entry.to_string())));
     }
     if acl.iter().any(Acl::is_masked) { Err(wrong(ZnodeFault::NotADigest)) } else { Ok(acl) }
+}
+
+/// Gives the substitute to the records with hidden digests, and returns how many those are.
+pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
+    let mut hidden: Vec<_> = records.iter_mut().filter(|record| !substitute.is_empty() && record.has_hidden_digests()).collect();
+    let (bytes, most) = (acl_bytes(substitute) as u64, (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64);
+    if bytes > most {
+        return Err(invalid((Field::Acl, FieldFault::Znode(ZnodeFault::TooLong { bytes, most }))));
+    }
+    for record in &mut hidden {
+        record.acl.retain(|entry| !entry.is_masked());
+        record.acl.extend_from_slice(substitute);
+    }
+    Ok(hidden.len() as u64)
 }

@@ -53,16 +53,6 @@ impl Record {
         self.acl.iter().any(Acl::is_masked)
     }
 
-    /// Replaces the entries whose digests are hidden, if there is a substitute. Returns whether it did.
-    pub fn substitute_hidden_digests(&mut self, substitute: &[Acl]) -> bool {
-        let is_replaced = self.has_hidden_digests() && !substitute.is_empty();
-        if is_replaced {
-            self.acl.retain(|entry| !entry.is_masked());
-            self.acl.extend_from_slice(substitute);
-        }
-        is_replaced
-    }
-
     /// Returns its sequence counter, unless that is 0.
     pub fn counter(&self) -> Option<Counter> {
         (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })

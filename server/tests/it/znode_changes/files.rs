@@ -108,3 +108,16 @@ async fn page_imports_hidden_digests_with_a_substitute_acl() {
     }
     assert_eq!(desk.kazoo(&["result = [entry.id.id for entry in zk.get_acls(root + '/a')[0]]"]).await, json!(["anyone", "10.0.0.1"]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rest_refuses_a_substitute_acl_whose_copies_would_fill_the_memory() {
+    let desk = Desk::new("long-substitute").await;
+    let znodes: Vec<_> = (0..500).map(|n| json!({ "path": desk.at(&format!("/{n}")), "acl": ["digest:app:x:cdrwa"] })).collect();
+    let import = |entries: usize| {
+        let acl: Vec<_> = (0..entries).map(|n| format!("ip:10.0.{}.{}:r", n / 250, n % 250)).collect();
+        json!({ "znodes": znodes, "substituteAcl": acl })
+    };
+    assert_eq!(desk.done("import?dryRun=true", import(2)).await["created"], 500);
+    let (status, problem) = desk.ask("import?dryRun=true", import(900)).await;
+    assert!(status == 422 && problem.to_string().contains("too large"), "{status} {problem}");
+}

@@ -16,7 +16,7 @@ use crate::{
     error::{Error, Result},
     service::{
         Services,
-        znode::{Record, RestoreTarget, is_of_clients},
+        znode::{Record, RestoreTarget, is_of_clients, substitute_hidden_digests},
     },
 };
 
@@ -97,9 +97,10 @@ impl Passes<'_> {
     async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<Checked> {
         let mut survey = Survey::default();
         let mut file = self.open().await?;
-        while let Some(records) = self.next_as_stored(&mut file).await? {
-            for mut record in records {
-                self.restore.gaps.substituted += u64::from(!is_root(&record) && record.substitute_hidden_digests(self.substitute));
+        while let Some(mut records) = self.next_as_stored(&mut file).await? {
+            let roots = records.iter().take_while(|record| is_root(record)).count();
+            self.restore.gaps.substituted += substitute_hidden_digests(&mut records[roots..], self.substitute)?;
+            for record in records {
                 survey.add(record, target)?;
             }
         }
@@ -160,9 +161,7 @@ impl Passes<'_> {
     /// Returns the next records as they are to be restored.
     async fn next(&mut self, file: &mut Records) -> Result<Option<Vec<Record>>> {
         let mut records = self.next_as_stored(file).await?;
-        for record in records.iter_mut().flatten() {
-            record.substitute_hidden_digests(self.substitute);
-        }
+        substitute_hidden_digests(records.as_deref_mut().unwrap_or_default(), self.substitute)?;
         Ok(records)
     }
 
