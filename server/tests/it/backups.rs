@@ -165,8 +165,9 @@ async fn a_backup_in_a_bucket_is_restored_only_into_an_empty_ensemble_and_compar
     let (code, said) = restore(&into).await;
     assert!(code == 1 && said.contains("could not change znode /app"), "{code} {said}");
     target.set_acl("/", &Acls::anyone_all(), None).await.unwrap();
-    // What is there when it goes on stays, and is told.
     target.create("/app", b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    // As if it had failed after its first write, and a client had changed that znode since. The repeat keeps and reports the change.
+    sqlx::query("update restore set written = 1").execute(&database.pool).await.unwrap();
     assert_eq!(restore(&into).await.0, 1);
     let page = panel.get(&backups).await.text().await.unwrap();
     assert!(page.contains("Different from the backup: 1 znode. Identical: 4,001 znodes."), "{page}");
