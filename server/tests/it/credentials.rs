@@ -127,12 +127,13 @@ async fn hash_of_a_shared_credential_is_not_copied_to_where_exports_show_it() {
     let scope = format!("test/{}", source.namespace);
     add(&admin, json!({"kind": "digest", "name": "fleet", "password": "weak", "scope": scope, "usedFor": "znode_write"})).await;
     let znode = json!({"path": "/own", "acl": ["auth::cdrwa", "world:anyone:cdrwa"], "reason": "x"});
-    assert_eq!(admin.post(&format!("/ensembles/{}/znode/create", source.name()), &znode).await.0, 200);
+    let (status, answer) = program(&panel, "editor", "*").await.post(&format!("/ensembles/{}/znode/create", source.name()), &znode).await;
+    assert_eq!(status, 200, "{answer}");
 
     let roles = [&source, &target].map(|ensemble| Binding { role: Role::Editor, scope: Scope::Ensemble(ensemble.name()) });
     let query = CompareQuery { path: "/".into(), with: target.name().to_string(), other: "/".into(), after: String::new() };
     let copy = async |cx| services.carry_znodes(&cx, &source.name(), (&query, &["own".into()]), "x").await;
     let refused = copy(actor::with_roles("editor", roles.into())).await.err().unwrap();
     assert!(matches!(refused.kind, AppError::ZnodeBlocked { obstacle: ZnodeObstacle::HiddenAcl, .. }), "{refused:?}");
-    copy(actor::admin("admin")).await.unwrap();
+    copy(actor::with_roles("editor of all", vec![Binding { role: Role::Editor, scope: Scope::Everything }])).await.unwrap();
 }
