@@ -24,6 +24,11 @@ use super::{
 
 const LIMIT: Duration = Duration::from_secs(2);
 
+/// The default of the image, in ticks of two seconds.
+const IMAGE_SYNC_LIMIT: u8 = 2;
+/// On a busy machine a follower can lag for more than four seconds, and an election would fail every test that is running.
+const SHARED_SYNC_LIMIT: u8 = 15;
+
 /// `DigestAuthenticationProvider.generateDigest("super:secret")`.
 const SUPER_DIGEST: &str = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 
@@ -51,12 +56,16 @@ pub fn delete_namespace_blocking(namespace: &str) {
 impl Members {
     /// Starts that many members and waits until all of them serve.
     pub async fn start(name: &str, count: u16, version: &str) -> Self {
+        Self::with_sync_limit(name, count, version, IMAGE_SYNC_LIMIT).await
+    }
+
+    async fn with_sync_limit(name: &str, count: u16, version: &str, sync_limit: u8) -> Self {
         let client = kube().await;
         let namespace = format!("it-{name}-{:08x}", rand::random::<u32>());
         create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}})).await;
         create::<Service>(&Api::namespaced(client.clone(), &namespace), headless()).await;
-        create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version)).await;
-        let kubelet = Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count)));
+        create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version, sync_limit)).await;
+        let kubelet = Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count, sync_limit)));
         Self::serving(namespace, count, kubelet).await
     }
 
@@ -81,7 +90,7 @@ impl Members {
         if let Ok(namespace) = fs::read_to_string(&record) {
             return Self::serving(namespace, 3, None).await;
         }
-        let members = Self::start("shared", 3, "3.9.4").await;
+        let members = Self::with_sync_limit("shared", 3, "3.9.4", SHARED_SYNC_LIMIT).await;
         fs::write(record, &members.namespace).unwrap();
         members
     }
@@ -151,16 +160,16 @@ fn server_lines(namespace: &str, count: u16) -> Vec<String> {
 }
 
 /// Returns what the image's entrypoint makes of the variables in `stateful_set`.
-fn zoo_cfg(namespace: &str, count: u16) -> String {
+fn zoo_cfg(namespace: &str, count: u16, sync_limit: u8) -> String {
     format!(
-        "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit=2\nmaxClientCnxns=60\nstandaloneEnabled={}\n\
-         4lw.commands.whitelist=srvr,mntr\nreconfigEnabled=true\n{}",
+        "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit={sync_limit}\nmaxClientCnxns=60\n\
+         standaloneEnabled={}\n4lw.commands.whitelist=srvr,mntr\nreconfigEnabled=true\n{}",
         count == 1,
         server_lines(namespace, count).join("\n")
     )
 }
 
-fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
+fn stateful_set(namespace: &str, count: u16, version: &str, sync_limit: u8) -> Value {
     let servers = server_lines(namespace, count).join(" ");
     let script = format!(
         "export ZOO_MY_ID=$((${{HOSTNAME##*-}} + 1)) ZOO_SERVERS='{servers}'; exec /docker-entrypoint.sh zkServer.sh start-foreground"
@@ -185,6 +194,7 @@ fn stateful_set(namespace: &str, count: u16, version: &str) -> Value {
                         "env": [
                             {"name": "ZOO_STANDALONE_ENABLED", "value": standalone},
                             {"name": "ZOO_4LW_COMMANDS_WHITELIST", "value": "srvr,mntr"},
+                            {"name": "ZOO_SYNC_LIMIT", "value": sync_limit.to_string()},
                             {"name": "ZOO_DATA_LOG_DIR", "value": "/data/log"},
                             {"name": "ZOO_CFG_EXTRA", "value": "reconfigEnabled=true"},
                             {"name": "ZK_SERVER_HEAP", "value": "160"},
