@@ -92,15 +92,22 @@ impl Services {
         let path = parse(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let reach = cx.rights().paths(Verb::ZnodeRead, name);
-        // A session that broke since it was last used shows only now; the second one is new.
-        let page = match self.read_page(cx, name, &path, query, &reach).await {
+        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &reach)).await;
+        page.map_err(|trouble| trouble.into_error(name, &path))
+    }
+
+    /// Repeats a read once in a new session: one that broke since it was last used shows that only now.
+    async fn retry_if_lost<T, F>(&self, name: &EnsembleName, read: impl Fn() -> F) -> Result<T, Trouble>
+    where
+        F: Future<Output = Result<T, Trouble>>,
+    {
+        match read().await {
             Err(Trouble::Read(ReadError::Lost(_))) => {
                 self.browsing.sessions.forget(name);
-                self.read_page(cx, name, &path, query, &reach).await
+                read().await
             }
             done => done,
-        };
-        page.map_err(|trouble| trouble.into_error(name, &path))
+        }
     }
 
     /// A znode's bytes as they are, with their version.

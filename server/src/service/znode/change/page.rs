@@ -41,8 +41,11 @@ impl Services {
         let path = parse(&form.path)?;
         cx.authorize_at(deed.verb(), name, &path)?;
         self.status_of(name)?;
-        let session = self.session_of(cx, name, &path).await?;
-        self.read_change(name, &session, (deed, form), (&path, refused)).await.map_err(|trouble| trouble.into_error(name, &path))
+        let read = || async {
+            let session = self.session(cx, name, &path).await?;
+            self.read_change(name, &session, (deed, form.clone()), (&path, refused)).await
+        };
+        self.retry_if_lost(name, read).await.map_err(|trouble| trouble.into_error(name, &path))
     }
 
     async fn read_change(
