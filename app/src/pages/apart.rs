@@ -74,23 +74,30 @@ impl Page {
 
 impl ChooseView for Page {
     async fn choose(self) -> AnyView {
-        let page = match self.load().await {
-            Some(draw) => draw(),
-            // Hydrating the server's page with another view would panic. It stays as it is, and works as it does without scripts.
-            #[cfg(feature = "hydrate")]
-            None if crate::state::Early::is_active() => std::future::pending().await,
-            None => not_loaded(),
-        };
+        let page = self.load().await.unwrap_or(not_loaded)();
         if self != Self::Fleet {
             arrive_late();
         }
         page
     }
 
-    /// A page that the server rendered can only be taken over by a program that is there. What fails here is told by `choose`.
+    /// The router waits for this before it hydrates or navigates. After a navigation, `choose` shows a failure.
     async fn preload(&self) {
-        self.load().await;
+        // Hydrating the server's page with another view would panic. It stays as it is, and works as it does without scripts.
+        if self.load().await.is_none() && is_hydrating() {
+            std::future::pending::<()>().await;
+        }
     }
+}
+
+#[cfg(feature = "hydrate")]
+fn is_hydrating() -> bool {
+    crate::state::Early::is_active()
+}
+
+#[cfg(not(feature = "hydrate"))]
+const fn is_hydrating() -> bool {
+    false
 }
 
 fn not_loaded() -> AnyView {
