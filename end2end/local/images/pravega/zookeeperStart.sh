@@ -44,4 +44,6 @@ mv "$config.new" "$config"
 if [[ ${SERVER_JVMFLAGS:-} != *maxNotificationInterval* ]]; then
   export SERVER_JVMFLAGS="-Djava.security.properties=/opt/membership/java.security -Dzookeeper.fastleader.maxNotificationInterval=1600 $SERVER_JVMFLAGS"
 fi
+# In pravega's image /data/conf is ZOOCFGDIR, whose java.env is sourced before the server starts.
+if [ -f /data/conf/java.env ]; then . /data/conf/java.env; fi
 exec zkServer.sh start-foreground "$config"
