@@ -15,6 +15,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     made::{form, make},
     members::connector,
+    node,
     operations::{admin, ask, ended, scaled, serves, succeeded, until},
     panel::{TestPanel, config, test_cluster},
     postgres::TestDatabase,
@@ -114,6 +115,10 @@ async fn takeover_shows_a_size_record_that_members_refuse() {
     let client = connector().connect(&ensemble.client_address().await).await.expect("a session");
     client.set_acl("/zookeeper-operator/zk", &Acls::anyone_read(), None).await.unwrap();
     drop(client);
+    // OpenSaola's operator can enforce ACLs, but pravega's always writes `skipACL=yes`. `zkServer.sh` sources this file at the next start.
+    let enforce_acls = "echo 'sed -i /^skipACL=/d /data/conf/zoo.cfg' >/data/conf/java.env";
+    let written = node::script("kubectl").args(["-n", &ensemble.namespace, "exec", "zk-0", "--", "bash", "-c", enforce_acls]).status();
+    assert!(written.unwrap().success());
     left_by_deletion(services, &ensemble, &form, 1).await;
 
     let operation = make(services, &CreateForm { kept: "yes".into(), ..form }, "ZookeeperCluster").await;
