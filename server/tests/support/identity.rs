@@ -2,6 +2,7 @@
 
 use k8s_openapi::api::{
     authentication::v1::TokenRequest,
+    authorization::v1::SubjectAccessReview,
     core::v1::ServiceAccount,
     rbac::v1::{ClusterRole, ClusterRoleBinding, RoleBinding},
 };
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 use server::config::{ClusterConfig, Route};
 use tempfile::NamedTempFile;
 
-use super::{kube::panel_kubeconfig, panel::test_cluster};
+use super::{kube::panel_kubeconfig, operations::until, panel::test_cluster};
 
 /// The account's name, in the test's namespace.
 const NAME: &str = "panel";
@@ -53,6 +54,7 @@ impl Identity {
     pub async fn may(self, role: &str) -> Self {
         let binding: ClusterRoleBinding = serde_json::from_value(self.binding(&format!("{role}-{}", self.namespace), role)).unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &binding).await.unwrap();
+        self.wait_for_role(role, None).await;
         self
     }
 
@@ -60,6 +62,7 @@ impl Identity {
     pub async fn may_here(self, role: &str) -> Self {
         let binding: RoleBinding = serde_json::from_value(self.binding(role, role)).unwrap();
         Api::namespaced(self.client.clone(), &self.namespace).create(&PostParams::default(), &binding).await.unwrap();
+        self.wait_for_role(role, Some(&self.namespace)).await;
         self
     }
 
@@ -97,6 +100,29 @@ impl Identity {
         drop(roles.delete(&format!("part-{}", self.namespace), &delete).await);
         for role in ["menagerie-read".to_owned(), format!("part-{}", self.namespace)] {
             drop(bindings.delete(&format!("{role}-{}", self.namespace), &delete).await);
+        }
+    }
+
+    /// The API server authorizes from a cache, which lags behind a new binding.
+    async fn wait_for_role(&self, role: &str, namespace: Option<&str>) {
+        let rules = Api::<ClusterRole>::all(self.client.clone()).get(role).await.unwrap().rules.unwrap_or_default();
+        let reviews: Api<SubjectAccessReview> = Api::all(self.client.clone());
+        for rule in rules {
+            let first = |list: Option<Vec<String>>| list.and_then(|list| list.into_iter().next());
+            let Some(resource) = first(rule.resources) else { continue };
+            let (resource, subresource) = resource.split_once('/').unwrap_or((&resource, ""));
+            let attributes = json!({
+                "namespace": namespace,
+                "verb": rule.verbs.last(),
+                "group": first(rule.api_groups),
+                "resource": resource,
+                "subresource": subresource,
+                "name": first(rule.resource_names),
+            });
+            let review = json!({"metadata": {}, "spec": {"user": self.user(), "resourceAttributes": attributes}});
+            let review: SubjectAccessReview = serde_json::from_value(review).unwrap();
+            let is_allowed = async || reviews.create(&PostParams::default(), &review).await.unwrap().status.unwrap().allowed;
+            until(&format!("the role {role} is in effect"), 30, is_allowed).await;
         }
     }
 
