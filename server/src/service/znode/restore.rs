@@ -5,12 +5,15 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    EnsembleName, Verb,
-    access::{Credential, CredentialId, Scheme, Scope},
-    audit::AuditAction,
-    znode::{Acl, ZnodePath},
-    znode_change::ZnodeMode,
+use app::{
+    error::AppError,
+    model::{
+        EnsembleName, Verb,
+        access::{Credential, CredentialId, Scheme, Scope},
+        audit::AuditAction,
+        znode::{Acl, ZnodePath},
+        znode_change::{ZnodeMode, ZnodeObstacle},
+    },
 };
 use secrecy::SecretString;
 use serde_json::json;
@@ -45,12 +48,22 @@ pub struct RestoreTarget<'a> {
     identity: Arc<Identity>,
     login: Option<Login>,
     steps_left: u32,
+    may_have_written: bool,
 }
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials that backups are made with.
     pub async fn open(services: &'a Arc<Services>, cx: &'a OpContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
-        let mut target = Self { services, cx, name, reason, identity: Arc::default(), login: None, steps_left: MAX_RESTORE_STEPS };
+        let mut target = Self {
+            services,
+            cx,
+            name,
+            reason,
+            identity: Arc::default(),
+            login: None,
+            steps_left: MAX_RESTORE_STEPS,
+            may_have_written: false,
+        };
         target.identity = target.session().await?.identity;
         Ok(target)
     }
@@ -84,7 +97,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Creates the znodes that are missing, and returns how many.
-    pub async fn create(&self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
+    pub async fn create(&mut self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
         let session = self.session().await?;
         let is_missing = self.look_at(&session, &records, |_, answer| matches!(answer, Answer::Gone)).await?;
         let mut writes = Vec::new();
@@ -104,8 +117,14 @@ impl<'a> RestoreTarget<'a> {
             writes.push(create(record));
         }
         let created = writes.len() as u64;
-        self.write(session, writes, "created").await?;
-        Ok(created)
+        let result = self.write(session, writes, "created").await;
+        self.may_have_written |= result.as_ref().map_or_else(|error| !is_refusal(error), |()| created > 0);
+        result.map(|()| created)
+    }
+
+    /// Whether a znode was created, or a request to create one has an unknown outcome.
+    pub const fn may_have_written(&self) -> bool {
+        self.may_have_written
     }
 
     /// Advances the counter of a record, if it is behind. Returns whether it is high enough then.
@@ -170,6 +189,15 @@ impl<'a> RestoreTarget<'a> {
 
     fn failed(&self, trouble: impl Into<Trouble>) -> Error {
         trouble.into().into_error(self.name, &ZnodePath::root())
+    }
+}
+
+/// Whether a write that failed with this error is known to have changed nothing.
+const fn is_refusal(error: &Error) -> bool {
+    match error.kind {
+        AppError::ZnodeBlocked { obstacle, .. } => !matches!(obstacle, ZnodeObstacle::Partly { .. } | ZnodeObstacle::Unknown),
+        AppError::ZnodeDenied { .. } | AppError::NoZnode { .. } | AppError::Invalid { .. } | AppError::EnsembleSilent { .. } => true,
+        _ => false,
     }
 }
 

@@ -1,5 +1,7 @@
 //! Backups and restores say what they lack, and good backups outlive bad ones.
 
+use std::time::Duration;
+
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -220,5 +222,37 @@ async fn restore_whose_first_write_was_refused_is_not_continued_into_live_data()
     assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 1);
     kazoo(&address, "/", &["zk.set_acls('/', [make_acl('world', 'anyone', all=True)])", "zk.create('/in-use')"]).await;
     let (code, output) = source.command("restore", &[&into, "--reason", "x"]).await;
+    assert!(code == 5 && output.contains("empty"), "{code} {output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refused_restore_is_not_continued_if_a_client_wrote_while_it_ran() {
+    let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
+    source.back_up().await;
+    let (target, into) = source.target().await;
+    let client = connector().connect(&target.client_address().await).await.unwrap();
+    let (open, pool) = (Acls::anyone_all(), source.database.pool.clone());
+
+    // The lock holds the restore between its check that the target is empty and its first write.
+    let mut lock = pool.begin().await.unwrap();
+    sqlx::query("lock table restore in share mode").execute(&mut *lock).await.unwrap();
+    let interference = tokio::spawn(async move {
+        let waiting = "select exists (select from pg_stat_activity
+            where datname = current_database() and wait_event_type = 'Lock' and query like 'insert into restore%')";
+        while !sqlx::query_scalar::<_, bool>(waiting).fetch_one(&pool).await.unwrap() {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+        client.create("/in-use", b"", &CreateMode::Persistent.with_acls(open)).await.unwrap();
+        let read_and_admin = Permission::READ | Permission::ADMIN;
+        client.set_acl("/", &[Acl::new(read_and_admin, AuthId::anyone())], None).await.unwrap();
+        lock.rollback().await.unwrap();
+        client
+    });
+    let arguments = [into.as_str(), "--reason", "x"];
+    let (code, output) = source.command("restore", &arguments).await;
+    assert_eq!(code, 1, "{output}");
+
+    interference.await.unwrap().set_acl("/", &open, None).await.unwrap();
+    let (code, output) = source.command("restore", &arguments).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }

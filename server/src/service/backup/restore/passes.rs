@@ -49,7 +49,7 @@ pub async fn run(
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
         // If nothing was written, what the target holds at the next attempt belongs to clients.
-        if services.is_empty(cx, &into).await.unwrap_or(false) {
+        if !target.may_have_written() || services.is_empty(cx, &into).await.unwrap_or(false) {
             passes.restore.target_uid = None;
         }
         return Err(error);
