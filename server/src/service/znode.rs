@@ -115,11 +115,11 @@ impl Services {
         let path = parse(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        let read = async {
+        let read = || async {
             let session = self.session(cx, name, &path).await?;
             Ok(session.data_and_stat(&path).await?)
         };
-        let (data, stat) = read.await.map_err(|trouble: Trouble| trouble.into_error(name, &path))?;
+        let (data, stat) = self.retry_if_lost(name, read).await.map_err(|trouble| trouble.into_error(name, &path))?;
         Ok((path, data.unwrap_or_default(), stat.version))
     }
 
