@@ -117,8 +117,7 @@ async fn takeover_shows_a_size_record_that_members_refuse() {
     drop(client);
     // OpenSaola's operator can enforce ACLs, but pravega's always writes `skipACL=yes`. `zkServer.sh` sources this file at the next start.
     let enforce_acls = "echo 'sed -i /^skipACL=/d /data/conf/zoo.cfg' >/data/conf/java.env";
-    let written = node::script("kubectl").args(["-n", &ensemble.namespace, "exec", "zk-0", "--", "bash", "-c", enforce_acls]).status();
-    assert!(written.unwrap().success());
+    assert!(node::exec(&ensemble.namespace, "zk-0", enforce_acls).status.success());
     left_by_deletion(services, &ensemble, &form, 1).await;
 
     let operation = make(services, &CreateForm { kept: "yes".into(), ..form }, "ZookeeperCluster").await;

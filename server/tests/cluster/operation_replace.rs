@@ -1,7 +1,5 @@
 //! A member that is lost for good: what is left of it goes, and the others fill its successor, whoever runs the ensemble.
 
-use std::process::Output;
-
 use app::{
     error::AppError,
     model::{
@@ -31,8 +29,7 @@ use crate::{
 /// Writes nonsense over all that a member has on its volume, and ends its server: it cannot load its database any more.
 fn broken(ensemble: &TestEnsemble, pod: &str) {
     let script = "shopt -s nullglob; for file in /data{,log}/version-2/*; do echo nonsense >$file; done; kill -9 -1; kill 1";
-    let output: Output =
-        node::script("kubectl").args(["-n", &ensemble.namespace, "exec", pod, "--", "bash", "-c", script]).output().unwrap();
+    let output = node::exec(&ensemble.namespace, pod, script);
     println!("{pod} is broken: {}", String::from_utf8_lossy(&output.stderr));
 }
 

@@ -12,6 +12,11 @@ pub fn script(verb: &str) -> Command {
     command
 }
 
+/// Runs a Bash script in a pod.
+pub fn exec(namespace: &str, pod: &str, bash: &str) -> Output {
+    script("kubectl").args(["-n", namespace, "exec", pod, "--", "bash", "-c", bash]).output().unwrap()
+}
+
 /// The pods of a namespace with the end of what their containers said: why a member did not serve is gone with its namespace.
 pub fn last_words(namespace: &str) -> String {
     let kubectl = |arguments: &[&str]| {
