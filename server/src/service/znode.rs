@@ -61,8 +61,8 @@ use crate::{
 const DEEP: usize = 32;
 /// A page is not kept waiting by a database that hangs.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// Questions about single znodes that are under way at a time.
-const AT_ONCE: usize = 64;
+/// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its size is known.
+const AT_ONCE: usize = 32;
 /// The length of a cursor times its depth: a resumed walk holds the path of each ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 

@@ -86,9 +86,17 @@ async fn no_request_adds_more_than_64_mb() {
     let exported = process.adding_at_most(MAX_ADDED_KB, "export", count_lines(editor.ask("GET", &at("znode/export?path=/t")))).await;
     assert_eq!(exported, 3_102);
     back_up_within_the_cap(&database, &ensemble, 3_103).await;
+    let large_acls = [
+        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('digest', f'{n:09000}:hash', read=True) for n in range(100)]",
+        "zk.create('/acls')",
+        "for n in range(80): zk.create(f'/acls/{n}', acl=acl)",
+    ];
+    kazoo(&ensemble.client_address().await, "/", &large_acls).await;
+    let export = count_lines(editor.ask("GET", &at("znode/export?path=/acls")));
+    assert_eq!(process.adding_at_most(MAX_ADDED_KB, "export of large ACLs", export).await, 81);
     let largest_import: Vec<_> = (0..11).map(|n| json!({ "path": format!("/imported{n}"), "text": "x".repeat(1_000_000) })).collect();
     let acl = json!({ "path": "/t", "version": 0, "acl": ["world:anyone:cdrwa", "ip:10.0.0.1:r"], "below": 3_102, "reason": "x" });
-    let cases: [(&str, RequestBuilder, u16); 12] = [
+    let cases: [(&str, RequestBuilder, u16); 14] = [
         ("import", post("znode/import", json!({ "znodes": largest_import, "reason": "x" })), 200),
         ("ACL of a subtree", post("znode/acl", acl), 200),
         ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
@@ -97,6 +105,8 @@ async fn no_request_adds_more_than_64_mb() {
         ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
         ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), 200),
         ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
+        ("copy of large ACLs", post("znode/copy", json!({ "path": "/acls", "to": "/u", "reason": "x" })), 409),
+        ("delete of large ACLs", post("znode/delete", json!({ "path": "/acls", "below": 81, "reason": "x" })), 200),
         ("deep path", editor.ask("GET", &at(&format!("znode?path={}", "/a".repeat(20_000)))), 422),
         ("many values", editor.ask("POST", &at("znode/import")).header("content-type", "application/json").body(empty_znodes), 413),
         ("200 MB of gzip", page("znodes/import").header("content-type", kind).body(bomb), 303),
