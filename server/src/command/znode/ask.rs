@@ -131,9 +131,8 @@ async fn delete(remote: &Remote, out: Output, at: &At, all: Option<u64>, newest:
 /// Asks before an ACL locks Menagerie out.
 async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result<(), Failure> {
     let address = below(&at.ensemble, &["znode", "acl"])?;
-    // The plan of a very large tree is refused, although the ACL of its top can be changed.
-    let plan = remote.post(&address, &[("dryRun", "true")], &json!({ "path": at.path, "acl": entries })).await;
-    if !plan.is_ok_and(|plan| plan["locksOut"] == true) {
+    let plan = remote.post(&address, &[("dryRun", "true")], &json!({ "path": at.path, "acl": entries })).await?;
+    if plan["locksOut"] != true {
         return Ok(());
     }
     let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", at.path);

@@ -28,6 +28,21 @@ async fn password_in_place_of_a_digest_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn lockout_is_warned_of_above_a_closed_child() {
+    let desk = Desk::new("closed-child").await;
+    edits(&desk.panel).await;
+    let closed = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";
+    desk.done("create", json!({ "path": desk.at("/a") })).await;
+    desk.done("create", json!({ "path": desk.at("/a/closed"), "acl": [closed] })).await;
+    let page = desk.form("acl", "/a").await;
+    assert!(page.contains("Save ACL"), "{page}");
+    let (ensemble, path) = (desk.address.trim_start_matches("/ensembles/"), desk.at("/a"));
+    let arguments = ["znodes", "acl", ensemble, &path, closed, "--reason", "x", "2>&1"];
+    let (code, output) = Shell::new(&desk.panel.url, &desk.editor.secret).piped(&arguments, "cat").await;
+    assert!(code == 0 && output.contains("may lock Menagerie out"), "{code} {output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn lockout_is_saved_only_after_a_warning() {
     let desk = Desk::new("lockout").await;
     edits(&desk.panel).await;

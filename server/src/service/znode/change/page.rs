@@ -11,6 +11,7 @@ use app::{
         },
     },
 };
+use futures::future::OptionFuture;
 
 use super::{
     super::{Trouble, counters, parse},
@@ -57,11 +58,13 @@ impl Services {
     ) -> Result<ZnodeChangePage, Trouble> {
         let stat = session.stat(path).await?;
         let is_of_tree = stat.num_children > 0 && matches!(deed, ZnodeDeed::Acl | ZnodeDeed::Copy | ZnodeDeed::Move | ZnodeDeed::Delete);
-        let found = match is_of_tree {
-            true => prepare::tree(session, path, MOST).await?,
-            false => vec![Found { path: path.clone(), stat: stat.clone(), data: None }],
+        let tree = match OptionFuture::from(is_of_tree.then(|| prepare::tree(session, path, MOST))).await.transpose() {
+            // The znode's own ACL can be changed, however large or closed the tree below it is.
+            Err(Trouble::Denied(_) | Trouble::Blocked(..)) if deed == ZnodeDeed::Acl => None,
+            tree => tree?,
         };
-        let below = is_of_tree.then(|| below(&found));
+        let below = tree.as_deref().map(below);
+        let found = tree.unwrap_or_else(|| vec![Found { path: path.clone(), stat: stat.clone(), data: None }]);
         let recreates = matches!(deed, ZnodeDeed::Copy | ZnodeDeed::Move);
         let counters_behind = if recreates { counters::lost_by_copy(&found) } else { Vec::new() };
         let no_undo = match refused {
