@@ -113,16 +113,15 @@ async fn plan_deletion(remote: &Remote, at: &At) -> Result<Value, Failure> {
 
 /// Asks first if no undo would be kept. If one would, the deletion depends on it.
 async fn delete(remote: &Remote, out: Output, at: &At, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
-    // If the plan is refused, so is the deletion, with the same reason.
-    let plan = plan_deletion(remote, at).await.ok();
+    let plan = plan_deletion(remote, at).await?;
     let mut body = json!({ "below": all });
-    if let Some(plan) = plan.as_ref().filter(|plan| plan["below"]["count"].as_u64().unwrap_or(1) == all.unwrap_or(1)) {
+    if plan["below"]["count"].as_u64().unwrap_or(1) == all.unwrap_or(1) {
         match plan["noUndo"].as_str() {
             None => body["needsUndo"] = true.into(),
             Some(reason) => warn_and_ask(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }
-    if let Some(newest) = newest.or(plan.as_ref().and_then(|plan| plan["below"]["newest"].as_str())) {
+    if let Some(newest) = newest.or(plan["below"]["newest"].as_str()) {
         body["newest"] = newest.into();
     }
     change(remote, out, at, "delete", body).await
