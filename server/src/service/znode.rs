@@ -204,6 +204,10 @@ fn acl_bytes(acl: &[Acl]) -> usize {
     acl.iter().map(|entry| size_of::<Acl>() + entry.scheme.len() + entry.id.len()).sum()
 }
 
+fn mask_digests(acl: Vec<Acl>, is_hidden: impl Fn(&Acl) -> bool) -> Vec<Acl> {
+    acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect()
+}
+
 /// Whether the ID of an ACL entry names one of these users.
 fn is_of_user(entry: &Acl, users: &[String]) -> bool {
     users.iter().any(|user| entry.id.split(':').next() == Some(user))

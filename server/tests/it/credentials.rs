@@ -135,5 +135,15 @@ async fn hash_of_a_shared_credential_is_not_copied_to_where_exports_show_it() {
     let copy = async |cx| services.carry_znodes(&cx, &source.name(), (&query, &["own".into()]), "x").await;
     let refused = copy(actor::with_roles("editor", roles.into())).await.err().unwrap();
     assert!(matches!(refused.kind, AppError::ZnodeBlocked { obstacle: ZnodeObstacle::HiddenAcl, .. }), "{refused:?}");
+    let viewer = vec![
+        Binding { role: Role::Viewer, scope: Scope::Ensemble(source.name()) },
+        Binding { role: Role::Editor, scope: Scope::Ensemble(target.name()) },
+    ];
+    let acl = ["digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r", "world:anyone:cdrwa"];
+    let znode = json!({"path": "/app", "acl": acl, "reason": "x"});
+    assert_eq!(program(&panel, "editor", "*").await.post(&format!("/ensembles/{}/znode/create", source.name()), &znode).await.0, 200);
+    let viewer = actor::with_roles("viewer of the source", viewer);
+    let refused = services.carry_znodes(&viewer, &source.name(), (&query, &["app".into()]), "x").await.err().unwrap();
+    assert!(matches!(refused.kind, AppError::ZnodeBlocked { obstacle: ZnodeObstacle::HiddenAcl, .. }), "{refused:?}");
     copy(actor::with_roles("editor of all", vec![Binding { role: Role::Editor, scope: Scope::Everything }])).await.unwrap();
 }

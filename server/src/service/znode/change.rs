@@ -17,7 +17,7 @@ use std::sync::Arc;
 use app::{
     error::AppError,
     model::{
-        EnsembleName,
+        EnsembleName, Verb,
         audit::AuditAction,
         create::{Field, FieldFault},
         znode::{Acl, ZnodePath},
@@ -94,6 +94,13 @@ impl Services {
             prepare::writes(&session, change, confirmed.seen).await.map_err(|trouble| trouble.into_error(name, change.path()))?;
         if let Some(by) = prepared.kept_by.filter(|_| !is_named) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
+        }
+        // An export of the copy would show the digests that one of the source hides.
+        if let ZnodeChange::Copy { path, .. } = change
+            && !cx.rights().may_at(Verb::ZnodeWrite, name, path)
+            && prepared.writes.iter().filter_map(Write::acl).flatten().any(|entry| entry.scheme == "digest")
+        {
+            return Err(blocked(path, ZnodeObstacle::HiddenAcl));
         }
         if confirmed.refuses_lockout
             && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })

@@ -8,13 +8,13 @@ use app::{
         EnsembleName, Verb,
         access::Scope,
         page::{ComparePage, CompareQuery, Difference},
-        znode::{Acl, ZnodePath},
+        znode::ZnodePath,
         znode_change::ZnodeObstacle,
     },
 };
 use tokio::time::Instant;
 
-use super::{Imported, Record, Trouble, acl_bytes, change::blocked, is_of_clients, is_of_user, parse, parse_cursor};
+use super::{Imported, Record, Trouble, acl_bytes, change::blocked, is_of_clients, is_of_user, mask_digests, parse, parse_cursor};
 use crate::{
     context::OpContext,
     error::{Error, Result},
@@ -105,8 +105,8 @@ impl Services {
             let session = self.session_of(cx, name, &from).await?;
             let read = async { Ok::<_, Trouble>((session.data_and_stat(&from).await?, session.acl(&from).await?)) };
             let ((data, stat), acl) = read.await.map_err(|trouble| trouble.into_error(name, &from))?;
-            let acl: Vec<Acl> =
-                acl.into_iter().map(|entry| if is_of_user(&entry, &hidden_users) { entry.masked() } else { entry }).collect();
+            let may_write = cx.rights().may_at(Verb::ZnodeWrite, name, &from);
+            let acl = mask_digests(acl, |entry| !may_write || is_of_user(entry, &hidden_users));
             bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len) + acl_bytes(&acl);
             if bytes > MAX_CARRIED_BYTES {
                 return Err(blocked(&path, ZnodeObstacle::TooManyBytes { most: MAX_CARRIED_BYTES as u64 }));

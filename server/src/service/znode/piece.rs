@@ -9,7 +9,7 @@ use app::model::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde::{Deserialize, Serialize};
 
-use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, view::readable};
+use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, mask_digests, view::readable};
 use crate::zk::{
     session::Session,
     znodes::{Counter, Found, ReadError, Step, Walk},
@@ -162,6 +162,6 @@ async fn record(session: &Session, found: Found, is_hidden: &impl Fn(&Acl) -> bo
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
-    let acl = acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect();
+    let acl = mask_digests(acl, is_hidden);
     Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.sequence() }))
 }

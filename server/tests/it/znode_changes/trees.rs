@@ -36,6 +36,25 @@ async fn whoever_has_a_path_finds_that_and_the_way_there_and_nothing_else() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
+    let desk = Desk::new("digest-copy").await;
+    let acl = ["digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r", "world:anyone:cdrwa"];
+    desk.done("create", json!({ "path": desk.at("/theirs"), "acl": acl })).await;
+    desk.done("create", json!({ "path": desk.at("/ours") })).await;
+    let ensemble = desk.address.trim_start_matches("/ensembles/");
+    let person = somebody(&desk.panel, "ours", "editor", &format!("{ensemble}:{}", desk.at("/ours"))).await;
+    desk.panel.panel.services.bind_role(&crate::support::actor::admin("admin"), &person.id, "viewer", ensemble).await.unwrap();
+    let copy = async |from: &str| {
+        let (from, to) = (desk.at(from), desk.at("/ours/copy"));
+        let form = [("path", from.as_str()), ("to", to.as_str()), ("reason", "x")];
+        person.post(&format!("{}/znodes/copy", desk.address), &form).await.status()
+    };
+    assert_eq!(copy("/theirs").await, 409);
+    desk.done("create", json!({ "path": desk.at("/open") })).await;
+    assert_eq!(copy("/open").await, 303);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_search_goes_through_a_tree_in_pieces_and_finds_names_and_data_once() {
     let desk = Desk::new("found").await;
     let (client, options) = (desk.other().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
