@@ -154,7 +154,7 @@ impl Services {
             ensemble: name.clone(),
             schedule: (self.is_backed_up(name) && self.status_of(name).is_ok()).then_some((config.every_hours, config.keep)),
             backups,
-            targets: self.restore_targets(cx, &restores).await,
+            targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
             can_manage: rights.may(Verb::Admin, name),
             has_snapshots: self.snapshot_place(name).is_some(),

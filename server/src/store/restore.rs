@@ -47,6 +47,15 @@ impl Store {
         ask("say how far a restore is", row.execute(&self.pool)).await.map(drop)
     }
 
+    /// For each of these targets, the number of the last restore that began to write to it, from whichever source.
+    pub async fn last_restores_into(&self, targets: &[String]) -> Result<Vec<i64>> {
+        let numbers = sqlx::query_scalar!(
+            r#"select max(number) as "number!" from restore where target = any($1) and (target_uid is not null or written > 0) group by target"#,
+            targets,
+        );
+        ask("read the last restores into ensembles", numbers.fetch_all(&self.pool)).await
+    }
+
     /// The newest restores of an ensemble's backups.
     pub async fn restores(&self, name: &EnsembleName) -> Result<Vec<Restore>> {
         let rows = sqlx::query!(

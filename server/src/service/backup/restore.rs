@@ -66,7 +66,7 @@ impl Services {
         }
         let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
-        if !is_empty && !attempts.iter().any(|attempt| self.wrote_to_present_target(attempt)) {
+        if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
             return Err(blocked(BackupObstacle::NotEmpty));
         }
         let (at, about) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
@@ -97,21 +97,24 @@ impl Services {
         Ok(begun)
     }
 
-    /// Whether a restore began to write to the ensemble that has its target's name now.
-    fn wrote_to_present_target(&self, restore: &Restore) -> bool {
-        (restore.target_uid.is_some() || restore.written > 0)
-            && self.is_of_present(&restore.into, restore.target_uid.as_deref(), restore.at)
+    /// Returns the targets that hold what one of these restores left unfinished: it was the last to write there, and to the same UID.
+    async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
+        let targets: Vec<String> = restores.iter().map(|restore| restore.into.to_string()).collect();
+        let last = self.store.last_restores_into(&targets).await?;
+        let is_resumable = |restore: &&Restore| {
+            is_unfinished(restore)
+                && last.contains(&restore.number)
+                && self.is_of_present(&restore.into, restore.target_uid.as_deref(), restore.at)
+        };
+        Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }
 
     /// Ensembles to offer: those that look empty, and those where a restore broke off, unless they refuse Menagerie.
-    pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Vec<String> {
+    pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Result<Vec<String>> {
         let rights = cx.rights();
-        let broke_off = |name: &EnsembleName| {
-            let mut attempts = restores.iter().filter(|restore| restore.into == *name).take_while(|restore| is_unfinished(restore));
-            attempts.any(|attempt| self.wrote_to_present_target(attempt))
-        };
+        let resumable = self.resumable_targets(restores).await?;
         let mut all = self.present.board.statuses();
-        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || broke_off(&status.name));
+        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || resumable.contains(&&status.name));
         all.retain(|status| rights.may(Verb::Admin, &status.name));
         let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
         names.sort_by_cached_key(ToString::to_string);
@@ -120,7 +123,7 @@ impl Services {
             asked.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
         }
         let refusals = join_all(asked).await;
-        names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect()
+        Ok(names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect())
     }
 
     async fn refuses_sign_in(&self, cx: &OpContext, name: &EnsembleName) -> bool {

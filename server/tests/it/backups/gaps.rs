@@ -256,3 +256,19 @@ async fn refused_restore_is_not_continued_if_a_client_wrote_while_it_ran() {
     let (code, output) = source.command("restore", &arguments).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failed_restore_is_not_continued_after_another_one_filled_its_target() {
+    let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
+    source.back_up().await;
+    let (target, into) = source.target().await;
+    let restore = async || source.command("restore", &[&into, "--reason", "x"]).await;
+    let execute = async |sql: &'static str| sqlx::query(sql).execute(&source.database.pool).await.unwrap();
+    assert_eq!(restore().await.0, 0);
+    execute("update restore set state = 'failed', why = 'stopped'").await;
+    kazoo(&target.client_address().await, "/", &["for n in range(9): zk.delete(f'/{n}')"]).await;
+    assert_eq!(restore().await.0, 0);
+    execute("update restore set ensemble = 'other' where state = 'done'").await;
+    let (code, output) = restore().await;
+    assert!(code == 5 && output.contains("empty"), "{code} {output}");
+}
