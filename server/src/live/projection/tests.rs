@@ -464,6 +464,10 @@ fn who_stays_out_says_why_in_its_log_and_that_is_said_once() {
     let ended =
         serve(three()).refusing(3).pod_is(3, |facts| (facts.ready, facts.exit_code, facts.reason) = (false, Some(3), Some("Error".into())));
     assert_eq!(fault(&ended), Some((vec![3], ServerFault::DataForbidden)), "a code that no shell has says it without a log");
+    let unbound = ended.pod_is(3, |facts| facts.exit_code = Some(14));
+    assert_eq!(fault(&unbound), None, "a name that doesn't resolve yet gives this code, too");
+    let unbound = serve(unbound.later(61_000)).refusing(3);
+    assert_eq!(fault(&unbound), Some((vec![3], ServerFault::CannotListen { address: None })));
 }
 
 #[test]
