@@ -134,3 +134,14 @@ async fn command_stops_if_every_batch_meets_a_child_that_keeps_changing() {
     }
     panic!("the command never stopped");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn batch_is_taken_from_a_parent_with_over_10_000_children() {
+    let desk = Desk::new("clear-wide").await;
+    let fill = "for first in range(0, 11_000, 1_000): t = zk.transaction(); [t.create(f'{root}/q/{n:05}') for n in range(first, first + 1_000)]; t.commit()";
+    desk.kazoo(&["zk.create(root + '/q')", fill]).await;
+    let parent = desk.at("/q");
+    let arguments = [parent.as_str(), "--confirm", "q", "--reason", "x", "--limit", "500"];
+    assert_eq!(desk.command("clear", &arguments).await, (0, "deleted 500 children, skipped 0, 10500 left\n".into()));
+    assert_eq!(desk.kazoo(&["zk.sync(root)", "result = min(zk.get_children(root + '/q'))"]).await, "00500");
+}
