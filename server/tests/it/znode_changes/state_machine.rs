@@ -9,6 +9,7 @@ use proptest::{
     test_runner::{Config, RngSeed, TestRunner},
 };
 use server::config::BackupConfig;
+use tokio::sync::oneshot;
 
 use super::*;
 use crate::support::{
@@ -40,9 +41,13 @@ enum Action {
     Delete,
     Copy,
     Move,
+    Acl,
     Undo,
+    ExportAndImport,
     /// Another client writes.
     Foreign,
+    /// Another client deletes a leaf and creates its own, which has version 0 again.
+    Recreate,
 }
 
 #[derive(Clone, Debug)]
@@ -58,11 +63,13 @@ fn steps(seed: u64) -> Vec<Step> {
     use Action::*;
     let texts = prop::sample::select(&["", "2", "\n2", "a\r\nb\r", " ", "\u{feff}词"][..]).prop_map(|text| text.as_bytes().to_vec());
     let data = prop::option::weighted(0.85, prop_oneof![texts, prop::collection::vec(any::<u8>(), 0..20)]);
-    let actions = prop::sample::select(vec![Create, Create, Create, Write, Delete, Copy, Move, Undo, Undo, Foreign]);
+    let actions =
+        prop::sample::select(vec![Create, Create, Create, Write, Delete, Copy, Move, Acl, Undo, Undo, Undo, Foreign, Recreate, Recreate]);
+    let actions = prop_oneof![40 => actions, 1 => Just(ExportAndImport)];
     let step = (actions, any::<prop::sample::Index>(), prop::sample::select(&NAMES[..]), data, prop::sample::select(&ACLS[..]))
         .prop_map(|(action, znode, name, data, acl)| Step { action, znode, name, data, acl });
     let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
-    prop::collection::vec(step, 120).new_tree(&mut runner).unwrap().current()
+    prop::collection::vec(step, 200).new_tree(&mut runner).unwrap().current()
 }
 
 fn subtree(model: &Model, root: &str) -> Model {
@@ -78,6 +85,13 @@ struct Change {
     answer: Value,
     before: Model,
     after: Model,
+    is_of_acl: bool,
+}
+
+impl Change {
+    fn touches(&self, path: &str) -> bool {
+        self.before.get(path) != self.after.get(path)
+    }
 }
 
 struct Machine {
@@ -87,7 +101,11 @@ struct Machine {
     last: Option<Change>,
     /// What the other client wrote since the last change.
     foreign: Vec<String>,
+    /// Whether it recreated a znode of the last change.
+    has_recreated: bool,
     undone: u32,
+    refused_as_recreated: u32,
+    imports: u32,
 }
 
 impl Machine {
@@ -102,6 +120,15 @@ impl Machine {
         let verb = match step.action {
             Action::Undo => return self.undo().await,
             Action::Foreign => return self.write_as_other(path).await,
+            Action::Recreate => return self.recreate_as_other().await,
+            Action::ExportAndImport => return self.export_and_import().await,
+            Action::Acl if self.model[&path].1 != step.acl => {
+                self.other.sync("/").await.unwrap();
+                let version = self.other.check_stat(&self.desk.at(&path)).await.unwrap().unwrap().aversion;
+                body = json!({ "path": body["path"], "acl": step.acl, "version": version });
+                self.model.get_mut(&path).unwrap().1 = step.acl;
+                "acl"
+            }
             Action::Create if !self.model.contains_key(&new) => {
                 body["path"] = self.desk.at(&new).into();
                 body["acl"] = json!(step.acl);
@@ -128,8 +155,9 @@ impl Machine {
             }
             _ => return,
         };
-        self.last = Some(Change { answer: self.desk.done(verb, body).await, before, after: self.model.clone() });
+        self.last = Some(Change { answer: self.desk.done(verb, body).await, before, after: self.model.clone(), is_of_acl: verb == "acl" });
         self.foreign.clear();
+        self.has_recreated = false;
     }
 
     async fn write_as_other(&mut self, path: String) {
@@ -139,18 +167,54 @@ impl Machine {
         self.foreign.push(path);
     }
 
-    /// It must succeed unless the other client wrote to a znode of the change, and then it must change nothing.
+    /// Takes a leaf of the last change, so that only its `czxid` tells it apart.
+    async fn recreate_as_other(&mut self) {
+        let Some(last) = &self.last else { return };
+        let is_leaf = |path: &str| path != "/t" && subtree(&self.model, path).len() == 1;
+        let Some(path) = self.model.keys().find(|path| last.touches(path) && is_leaf(path)).cloned() else { return };
+        self.other.sync("/").await.unwrap();
+        self.other.delete(&self.desk.at(&path), None).await.unwrap();
+        self.other.create(&self.desk.at(&path), b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+        self.model.insert(path, (Some(STANDARD.encode("theirs")), ACLS[0]));
+        self.has_recreated = true;
+    }
+
+    /// It must succeed unless the other client changed what it would bring back, and then it must change nothing.
     async fn undo(&mut self) {
-        let Some(Change { answer, before, after }) = self.last.take() else { return };
-        let touched: Vec<&String> = before.keys().chain(after.keys()).filter(|path| before.get(*path) != after.get(*path)).collect();
-        let is_superseded = self.foreign.iter().any(|path| touched.contains(&path));
-        let (status, said) = self.desk.undo(&answer).await;
+        let Some(last) = self.last.take() else { return };
+        let is_overwritten = !last.is_of_acl && self.foreign.iter().any(|path| last.touches(path));
+        let is_superseded = is_overwritten || self.has_recreated;
+        let (status, said) = self.desk.undo(&last.answer).await;
         assert_eq!(status, if is_superseded { 409 } else { 200 }, "{said}");
-        if !is_superseded {
-            self.undone += 1;
-            self.model.retain(|path, _| !touched.contains(&path));
-            self.model.extend(before.iter().filter(|(path, _)| touched.contains(path)).map(|(path, znode)| (path.clone(), znode.clone())));
+        if is_superseded {
+            self.refused_as_recreated += u32::from(!is_overwritten);
+            return;
         }
+        self.undone += 1;
+        self.model.retain(|path, _| last.before.contains_key(path));
+        for (path, (data, acl)) in last.before.iter().filter(|(path, _)| last.touches(path)) {
+            let data = if last.is_of_acl { self.model[path].0.clone() } else { data.clone() };
+            self.model.insert(path.clone(), (data, *acl));
+        }
+    }
+
+    /// By turns through a file and through a folder.
+    async fn export_and_import(&mut self) {
+        self.imports += 1;
+        let (desk, folder) = (&self.desk, tempfile::tempdir().unwrap());
+        let (source, copy) = (folder.path().join("export"), format!("/copy-{}", self.imports));
+        let source_path = source.to_str().unwrap();
+        let through_disk = async {
+            if self.imports % 2 == 1 {
+                std::fs::write(&source, desk.command("export", &[&desk.at("/t")]).await.1).unwrap();
+            } else {
+                assert_eq!(desk.command("export", &[&desk.at("/t"), "--to", source_path]).await.0, 0);
+            }
+            let (code, said) = desk.command("import", &[source_path, "--under", &desk.at(&copy), "--reason", "x"]).await;
+            assert_eq!(code, 0, "{said}");
+        };
+        while_locking(&self.other, &desk.at("/t"), through_disk).await;
+        self.assert_tree(&copy).await;
     }
 
     async fn assert_tree(&self, at: &str) {
@@ -175,8 +239,12 @@ impl Machine {
             serves(&panel.panel.services, &ensemble.name()).await;
         }
         let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
-        until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-        until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+        let back_up = async {
+            until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+            until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+        };
+        let client = connector().connect(&source.client_address().await).await.unwrap();
+        while_locking(&client, &self.desk.at("/t"), back_up).await;
         let shell = Shell::new(&panel.url, &admin.secret);
         repeat_while_silent(async || shell.says(&["znodes", "restore", &from, &into, "--reason", "x"]).await).await;
         self.assert_model(kazoo(&target.client_address().await, &self.desk.root, &[READ_TREE]).await, "/t");
@@ -187,6 +255,23 @@ impl Machine {
         let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", at, 1), znode.clone())).collect();
         assert_eq!(tree, json!(expected));
     }
+}
+
+/// Does the work while a client keeps creating and deleting an ephemeral child, which no export or backup may contain.
+async fn while_locking(client: &Client, parent: &str, work: impl Future<Output = ()>) {
+    let (client, path) = (client.clone(), format!("{parent}/lock"));
+    let (running, stopped) = oneshot::channel::<()>();
+    let locking = tokio::spawn(async move {
+        client.sync("/").await.unwrap();
+        while !running.is_closed() {
+            client.create(&path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+            tokio::time::sleep(Duration::from_millis(20)).await;
+            client.delete(&path, None).await.unwrap();
+        }
+    });
+    work.await;
+    drop(stopped);
+    locking.await.unwrap();
 }
 
 /// Runs a command that can be repeated. On a busy machine a new server may miss the time limit for a session.
@@ -205,26 +290,26 @@ async fn random_changes_leave_the_tree_that_the_model_has() {
     let desk = Desk::new("machine").await;
     desk.plant("/t", b"").await;
     let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);
-    let mut machine = Machine { other: desk.other().await, desk, model, last: None, foreign: Vec::new(), undone: 0 };
+    let mut machine = Machine {
+        other: desk.other().await,
+        desk,
+        model,
+        last: None,
+        foreign: Vec::new(),
+        has_recreated: false,
+        undone: 0,
+        refused_as_recreated: 0,
+        imports: 0,
+    };
 
-    for (round, steps) in steps(SEED).chunks(40).enumerate() {
+    for steps in steps(SEED).chunks(40) {
         for step in steps {
             machine.take(step).await;
         }
         machine.assert_tree("/t").await;
-
-        let (desk, folder) = (&machine.desk, tempfile::tempdir().unwrap());
-        let (source, copy) = (folder.path().join("export"), format!("/copy-{round}"));
-        let source_path = source.to_str().unwrap();
-        if round % 2 == 0 {
-            std::fs::write(&source, desk.command("export", &[&desk.at("/t")]).await.1).unwrap();
-        } else {
-            assert_eq!(desk.command("export", &[&desk.at("/t"), "--to", source_path]).await.0, 0);
-        }
-        let (code, said) = desk.command("import", &[source_path, "--under", &desk.at(&copy), "--reason", "x"]).await;
-        assert_eq!(code, 0, "{said}");
-        machine.assert_tree(&copy).await;
     }
-    assert!(machine.undone > 0);
+    machine.export_and_import().await;
+    let counts = [machine.undone, machine.refused_as_recreated, machine.imports];
+    assert!(counts.iter().all(|count| *count > 1), "the seed reaches too few cases: {counts:?}");
     machine.assert_restored().await;
 }
