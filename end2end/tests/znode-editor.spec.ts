@@ -63,6 +63,54 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await expect(page.getByRole('main')).toContainText(`Deleted /${parent}`);
 });
 
+test('copies and moves keep the bytes, and an ACL and a quota are saved as typed', async ({ page }) => {
+  test.setTimeout(240_000);
+  const parent = `copies-${Date.now()}`;
+  const data = Buffer.from([0x0a, 0x00, 0xff, 0x0d, 0x0a, 0x20]);
+  const shown = page.locator('#znode');
+  await page.goto(znodes);
+  await create(page, parent, Buffer.from(''));
+  await create(page, 'blue ', data);
+
+  for (const [action, button, to] of [['Copy', 'Copy', 'copy é'], ['Move or rename', 'Move', 'moved+&#']] as const) {
+    await choose(page, action);
+    await page.getByLabel('New path').fill(`/${parent}/${to}`);
+    await submit(page, button);
+    await expect(shown).toHaveText(`/${parent}/${to}`);
+    expect(await bytes(page, `/${parent}/${to}`)).toEqual(data);
+  }
+
+  await choose(page, 'Edit ACL');
+  await page.getByLabel('ACL', { exact: true }).fill('world:anyone:cdrwa\nip:10.0.0.0/8:r');
+  await submit(page, 'Save ACL');
+  await expect(shown).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('10.0.0.0/8');
+
+  await page.locator('nav.tree a', { hasText: parent }).first().click();
+  await expect(shown).toHaveText(`/${parent}`);
+  for (const limit of ['77', '']) {
+    await choose(page, 'Edit quota');
+    await page.getByLabel('Warn above this many znodes').fill(limit);
+    await submit(page, 'Save quota');
+    await expect(shown).toBeVisible();
+    await expect(page.getByRole('main').getByText('warns above 77')).toHaveCount(limit ? 1 : 0);
+  }
+
+  await create(page, 'other', Buffer.from('other'));
+  await choose(page, 'Compare with');
+  await page.getByLabel('Path there').fill(`/${parent}/blue `);
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByRole('checkbox').first().check();
+  await submit(page, 'Copy selected to');
+  await expect.poll(async () => (await bytes(page, `/${parent}/blue `)).toString()).toBe('other');
+
+  await page.goto(`${znodes}?path=/${parent}`);
+  await choose(page, 'Delete');
+  await page.getByLabel('Delete all 4 znodes').check();
+  await submit(page, 'Delete');
+  await expect(page.getByRole('main')).toContainText(`Deleted /${parent}`);
+});
+
 test('a gzipped export of another tool is imported, and a snapshot is refused', async ({ page }) => {
   const to = `/imported-${Date.now()}`;
   const check = async (sample: string): Promise<void> => {
