@@ -202,7 +202,7 @@ fn spare(seen: &ObservedEnsemble) -> Vec<&str> {
 #[test]
 fn a_spare_volume_tells_who_would_have_it_again_and_whether_an_earlier_ensemble_left_it() {
     let mut gathered = plain();
-    let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(k8s_openapi::jiff::Timestamp::from_millisecond(ms).unwrap()));
+    let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(jiff::Timestamp::from_millisecond(ms).unwrap()));
     Arc::make_mut(&mut gathered.sets[0].stateful_set).metadata.creation_timestamp = at(2_000);
     let last = gathered.sets[0].claims.iter_mut().find(|claim| claim.metadata.name.as_deref() == Some("data-zk-a-3")).unwrap();
     Arc::make_mut(last).metadata.creation_timestamp = at(1_000);
