@@ -18,6 +18,8 @@ WASM_RUSTC=$MENAGERIE_CACHE/wasm-rustc # a file that names the compiler for the 
 # The same folder as plain `cargo` and editors use. `cargo leptos` empties target/site at every start, so the page has another.
 export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$REPO/target}
 SITE=$CARGO_TARGET_DIR/page
+# Lets the allocator of rustc use huge pages, which saves it page faults.
+export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
 # The server with the tools for tests. They add no feature to its dependencies, so this selection and plain `cargo` share every build.
 NATIVE_CRATES=(--workspace --exclude frontend --exclude menagerie-bindgen)
 
