@@ -41,7 +41,7 @@ use crate::{
     error::{Error, Result},
     live::Present,
     metrics::Metrics,
-    service::{Services, access::Credentials, account::Accounts, stream::Streams},
+    service::{Components, Services, access::Credentials, account::Accounts, stream::Streams},
     store::Store,
     zk::Browsing,
 };
@@ -65,7 +65,7 @@ pub async fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken
     let key = config.read_encryption_key().map_err(|error| Error::internal("could not read the key for credentials").because(error))?;
     let archive = archive::of(&config.backup).map_err(|error| Error::internal("could not set up backups").because(error))?;
     let present = Arc::new(Present::default());
-    let services = Arc::new(Services {
+    let services = Arc::new(Services::from(Components {
         kept_actions: Default::default(),
         notes: Default::default(),
         alerting: Default::default(),
@@ -89,7 +89,7 @@ pub async fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken
         stop: stop.clone(),
         store,
         streams: Streams::default(),
-    });
+    }));
     task::start(&services, denials, tasks, stop);
     Ok(Panel { router: http::router(http::AppState::new(services.clone())), services })
 }

@@ -31,7 +31,7 @@ pub mod viewer;
 mod what_if;
 pub mod znode;
 
-use std::sync::Arc;
+use std::{borrow::Borrow, ops::Deref, sync::Arc};
 
 use app::model::Timestamp;
 use tokio::sync::{Notify, watch};
@@ -44,8 +44,28 @@ use crate::{
 /// Open operations by ensemble; nothing when Postgres does not answer.
 pub use crate::live::OpenOperations;
 
-/// Everything that doors and loops share.
-pub struct Services {
+/// The actions and queries behind pages, REST and tasks. Dereferences to its [`Components`].
+///
+/// The trait object is there for compile time. Nearly every future holds a `&Services`, and rustc would walk through all the types inside,
+/// several times for each handler, to prove that it is `Send`.
+pub struct Services(Box<dyn Borrow<Components> + Send + Sync>);
+
+impl From<Components> for Services {
+    fn from(components: Components) -> Self {
+        Self(Box::new(components))
+    }
+}
+
+impl Deref for Services {
+    type Target = Components;
+
+    fn deref(&self) -> &Components {
+        (*self.0).borrow()
+    }
+}
+
+/// The connections and state that all services share.
+pub struct Components {
     /// As read at start.
     pub config: Config,
     /// Time.
