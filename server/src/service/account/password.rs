@@ -1,10 +1,7 @@
 //! Argon2id with the library's defaults (19 MiB, 2 passes: OWASP's minimum), on blocking threads and a few at a time, so that people who guess
 //! cannot take all memory and cores.
 
-use std::{
-    sync::{Arc, LazyLock},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use app::error::AppError;
 use argon2::{
@@ -21,8 +18,8 @@ const AT_ONCE: usize = 2;
 /// How long a sign-in may wait for its turn.
 const TURN: Duration = Duration::from_secs(5);
 
-/// What an unknown name is compared with, so that it takes as long as a known one.
-static NOBODY: LazyLock<Option<String>> = LazyLock::new(|| hash_now(&SecretString::from("nobody")).ok());
+/// Stands in for the hash of an unknown name, so that a sign-in takes as long as with a known one.
+const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
 /// Hashes and compares passwords.
 #[derive(Clone, Debug)]
@@ -40,9 +37,8 @@ impl Passwords {
     /// Whether the password is the one of that hash; without a hash never, after the same time.
     pub(super) async fn matches(&self, hash: Option<String>, password: SecretString) -> Result<bool> {
         self.in_turn(move || {
-            let nobody = NOBODY.as_deref();
             let is_known = hash.is_some();
-            let is_right = hash.as_deref().or(nobody).is_some_and(|hash| verify_now(hash, &password));
+            let is_right = verify_now(hash.as_deref().unwrap_or(DUMMY_HASH), &password);
             Ok(is_known && is_right)
         })
         .await
@@ -95,5 +91,21 @@ mod tests {
     #[tokio::test]
     async fn nobodys_password_matches_nobody() {
         assert!(!Passwords::default().matches(None, "nobody".into()).await.unwrap());
+    }
+
+    #[test]
+    fn dummy_hash_costs_as_much_as_a_real_one() {
+        let real = hash_now(&"right".into()).unwrap();
+        let cost = |text| {
+            let hash = PasswordHash::new(text).unwrap();
+            (
+                hash.algorithm,
+                hash.version,
+                hash.params,
+                hash.salt.unwrap().decode_b64(&mut [0; 64]).unwrap().len(),
+                hash.hash.unwrap().len(),
+            )
+        };
+        assert_eq!(cost(DUMMY_HASH), cost(&real));
     }
 }
