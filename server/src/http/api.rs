@@ -42,9 +42,10 @@ mod znode_records;
 mod znode_usage;
 mod znodes;
 
+use std::sync::LazyLock;
+
 use axum::{
     Extension, Router,
-    body::Bytes,
     extract::DefaultBodyLimit,
     http::header,
     middleware::{from_fn, from_fn_with_state},
@@ -193,8 +194,8 @@ pub fn router(state: &AppState) -> Router<AppState> {
 
 /// The document and the page to read it, for everybody: it says nothing of any ensemble.
 pub fn reader() -> Router<AppState> {
-    // Made once: everybody may ask for it as often as they like.
-    let made = Bytes::from(serde_json::to_vec(&document()).unwrap_or_default());
-    let read = async move || ([(header::CONTENT_TYPE, "application/json")], made.clone());
+    // Built once, at the first request: anyone may fetch it without a limit.
+    static JSON: LazyLock<Vec<u8>> = LazyLock::new(|| serde_json::to_vec(&document()).unwrap_or_default());
+    let read = async || ([(header::CONTENT_TYPE, "application/json")], JSON.as_slice());
     Router::new().route("/api/v1/openapi.json", get(read)).merge(document::viewer())
 }
