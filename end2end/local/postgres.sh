@@ -57,7 +57,7 @@ up() {
   if [ ! -f "$(folder)/data/PG_VERSION" ]; then
     down
     mkdir -p "$STATE/postgres"
-    mktemp -d /var/tmp/menagerie-pg.XXXX >"$record"
+    mktemp -d "${MENAGERIE_POSTGRES_PARENT:-/var/tmp}/menagerie-pg.XXXX" >"$record"
     if [ "$(id -u)" = 0 ]; then chown nobody "$(folder)"; fi
     (cd / && as_owner "$(program initdb)" -D "$(folder)/data" -U postgres --auth=trust --encoding=UTF8 --locale=C.UTF-8 --no-sync >/dev/null)
   fi

@@ -59,6 +59,11 @@ start_control_plane() {
   until_ok 120 kubectl get serviceaccount default
 }
 
+# memory_folder: prints /dev/shm if it has 2 GiB free. Each test copies the hundreds of files of a database, which is cheaper there.
+memory_folder() {
+  if [ -w /dev/shm ] && (($(df -k --output=avail /dev/shm | tail -n 1) > 2 * 1024 * 1024)); then echo /dev/shm; fi
+}
+
 is_up() { runs supervisor && runs apiserver; }
 
 up() {
@@ -67,7 +72,7 @@ up() {
   down
   mkdir -p "$RUN"
   trap 'tail -n 20 "$RUN"/*.log >&2; down' EXIT
-  "$LOCAL/postgres.sh" up services
+  MENAGERIE_POSTGRES_PARENT=$(memory_folder) "$LOCAL/postgres.sh" up services
   "$LOCAL/postgres.sh" url services >"$RUN/database-url"
   start_control_plane
   start supervisor "$HERE/services.sh" supervise

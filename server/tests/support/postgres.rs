@@ -41,7 +41,10 @@ impl TestDatabase {
         let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
         let mut admin = PgConnection::connect(&server).await.expect("Postgres answers");
-        admin.execute(sqlx::AssertSqlSafe(format!("create database {name} template {template}"))).await.expect("a database can be made");
+        admin
+            .execute(sqlx::AssertSqlSafe(format!("create database {name} template {template} strategy file_copy")))
+            .await
+            .expect("a database can be made");
         let url = with_database(&server, &name);
         let store = Store::connect_lazy(&SecretString::from(url.clone())).unwrap();
         let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&by(SUPERUSER, &url)).unwrap());
