@@ -7,7 +7,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     members::Members,
     operations::{planned, serves},
-    panel::{TestPanel, config, signed_in, test_cluster},
+    panel::{TestPanel, config, signed_in, signed_in_to, test_cluster},
     people::program,
     postgres::TestDatabase,
     shell::Shell,
@@ -52,7 +52,7 @@ async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_somet
 #[tokio::test(flavor = "multi_thread")]
 async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     // A lone member is not restarted before it has told where its data lies.
     planned(&panel.panel.services, &ensemble.name(), &Intent::RESTART).await;
     let name = ensemble.name().to_string();

@@ -2,12 +2,12 @@
 
 use std::fs;
 
-use crate::support::{members::Members, panel::signed_in, people::program, shell::Shell};
+use crate::support::{members::Members, panel::signed_in_to, people::program, shell::Shell};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_tree_goes_into_a_folder_is_edited_there_and_comes_back_somewhere_else() {
     let shared = Members::shared().await;
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(shared.cluster()).await;
     let name = format!("test/{}/zk", shared.namespace);
     let shell = Shell::new(&panel.url, &program(&panel, "editor", "*").await.secret);
     panel.until("it serves", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;

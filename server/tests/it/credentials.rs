@@ -16,14 +16,14 @@ use crate::support::{
     ensemble::{Shape, TestEnsemble},
     members::Members,
     operations::serves,
-    panel::{TestPanel, config, known, signed_in, test_cluster},
+    panel::{TestPanel, config, known, signed_in, signed_in_to, test_cluster},
     people::{program, somebody},
     postgres::TestDatabase,
 };
 
 #[tokio::test]
 async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = known(&panel).await;
     let [viewer, editor, admin] =
         [program(&panel, "viewer", "*").await, program(&panel, "editor", "*").await, program(&panel, "admin", "*").await];
@@ -98,7 +98,7 @@ async fn an_ensemble_that_asks_for_sasl_takes_who_is_right_and_says_who_is_not()
 
 #[tokio::test(flavor = "multi_thread")]
 async fn editor_of_one_path_uses_the_editors_credential_only_there() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = known(&panel).await;
     let admin = program(&panel, "admin", "*").await;
     panel.until("it serves", async || admin.get(&ensemble).await.1["health"] == "serves").await;

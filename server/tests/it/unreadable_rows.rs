@@ -10,7 +10,7 @@ use sqlx::Executor;
 
 use crate::support::{
     members::Members,
-    panel::{TestPanel, known, signed_in},
+    panel::{TestPanel, known, signed_in_to},
     people::{program, somebody},
     postgres::TestDatabase,
 };
@@ -32,7 +32,7 @@ fn column(page: &Value, field: &str) -> Vec<Value> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn timeline_shows_unreadable_rows_in_their_place() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
     let readable =
@@ -55,7 +55,7 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn only_administrators_get_a_banner_for_rows_that_lists_leave_out() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let admin = program(&panel, "admin", "*").await;
     assert_eq!(admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "readable"})).await.0, 201);
     let banner = "Unreadable rows by table: alert (1), alert_delivery (1), alert_mute (1), alert_threshold (1).";
@@ -78,7 +78,7 @@ async fn only_administrators_get_a_banner_for_rows_that_lists_leave_out() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_operations() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let admin = program(&panel, "admin", "*").await;
     let operation = |number: u8, action: &str| {
         format!(

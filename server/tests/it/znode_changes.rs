@@ -15,6 +15,7 @@ mod writes;
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use server::config::ClusterConfig;
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{
@@ -22,7 +23,7 @@ use crate::support::{
     kazoo::kazoo,
     members::{Members, connector},
     packages::multipart,
-    panel::{TestPanel, known, signed_in},
+    panel::{TestPanel, known, signed_in_to},
     people::{Program, edits, program, somebody},
     postgres::TestDatabase,
     shell::Shell,
@@ -40,7 +41,12 @@ struct Desk {
 
 impl Desk {
     async fn new(name: &str) -> Self {
-        let (panel, database) = signed_in().await;
+        Self::watching(Members::shared().await.cluster(), name).await
+    }
+
+    /// For tests that need ensembles beside the shared one.
+    async fn watching(cluster: ClusterConfig, name: &str) -> Self {
+        let (panel, database) = signed_in_to(cluster).await;
         let address = known(&panel).await;
         let editor = program(&panel, "editor", "*").await;
         panel.until("it serves", async || editor.get(&address).await.1["health"] == "serves").await;

@@ -12,7 +12,7 @@ use crate::support::{
     kazoo::kazoo,
     operations::{serves, until},
     packages::multipart,
-    panel::{TestPanel, config, signed_in, test_cluster},
+    panel::{TestPanel, config, signed_in, signed_in_to, test_cluster},
     people::program,
     postgres::TestDatabase,
     process::PanelProcess,
@@ -59,7 +59,7 @@ async fn writes_follow_jute_maxbuffer() {
 #[tokio::test(flavor = "multi_thread")]
 async fn no_request_adds_more_than_64_mb() {
     let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { heap_mb: Some(768), ..Shape::default() }).await;
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(ensemble.cluster()).await;
     serves(&panel.panel.services, &ensemble.name()).await;
     // Large znodes follow small siblings, so nothing warns a walk of them.
     let tree = [

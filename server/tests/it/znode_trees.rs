@@ -13,7 +13,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     members::{Members, connector},
     operations::{admin, serves, until},
-    panel::{signed_in, test_cluster},
+    panel::{signed_in, signed_in_to, test_cluster},
     people::program,
     shell::Shell,
 };
@@ -71,7 +71,7 @@ async fn random_trees_are_found_measured_and_taken_to_another_release_as_kazoo_s
 #[tokio::test(flavor = "multi_thread")]
 async fn an_export_a_search_and_a_comparison_go_on_after_their_session_died_and_the_tree_changed() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     let (services, name, cx) = (&panel.panel.services, ensemble.name(), admin());
     serves(services, &name).await;
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();

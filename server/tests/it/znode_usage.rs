@@ -7,14 +7,14 @@ use crate::support::{
     ensemble::TestEnsemble,
     members::connector,
     operations::serves,
-    panel::{signed_in, test_cluster},
+    panel::{signed_in_to, test_cluster},
     people::program,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_sample_tells_what_is_large_what_grew_since_yesterday_and_what_is_near_the_packet_limit() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(ensemble.cluster()).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
     let (client, open) =

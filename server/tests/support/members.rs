@@ -13,13 +13,14 @@ use kube::{
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use server::{observed::Answer, zk::four_letter};
+use server::{config::ClusterConfig, observed::Answer, zk::four_letter};
 use tokio::{net::TcpStream, time::sleep};
 
 use super::{
     environment::{self, kubeconfig},
     kubelet::Kubelet,
     loopback,
+    panel::test_cluster,
 };
 
 const LIMIT: Duration = Duration::from_secs(2);
@@ -93,6 +94,11 @@ impl Members {
         let members = Self::with_sync_limit("shared", 3, "3.9.4", SHARED_SYNC_LIMIT).await;
         fs::write(record, &members.namespace).unwrap();
         members
+    }
+
+    /// Returns the test cluster, limited to this ensemble's namespace.
+    pub fn cluster(&self) -> ClusterConfig {
+        ClusterConfig { namespace: Some(self.namespace.clone()), ..test_cluster() }
     }
 
     /// Takes them away.

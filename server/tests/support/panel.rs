@@ -36,7 +36,8 @@ impl Drop for TestPanel {
 
 /// A client whose test fails, and names the address, where an answer or the next part of one stays away: streams say something every 15 s.
 pub fn patient() -> ClientBuilder {
-    Client::builder().read_timeout(Duration::from_secs(90))
+    // No server of a test has a public certificate, and reading the system's roots is slow.
+    Client::builder().read_timeout(Duration::from_secs(90)).tls_built_in_root_certs(false)
 }
 
 /// The cluster of the test node, as the panel may see it.
@@ -87,8 +88,13 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
 
 /// A panel on the test node with its administrator signed in.
 pub async fn signed_in() -> (TestPanel, TestDatabase) {
+    signed_in_to(test_cluster()).await
+}
+
+/// The same for a part of the cluster. Prefer it: a server that watches all namespaces also polls the ensembles of every other test.
+pub async fn signed_in_to(cluster: ClusterConfig) -> (TestPanel, TestDatabase) {
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
+    let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
     panel.sign_in().await;
     (panel, database)
 }

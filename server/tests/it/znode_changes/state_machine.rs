@@ -287,7 +287,7 @@ async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn random_changes_leave_the_tree_that_the_model_has() {
-    let desk = Desk::new("machine").await;
+    let desk = Desk::watching(test_cluster(), "machine").await;
     desk.plant("/t", b"").await;
     let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);
     let mut machine = Machine {
