@@ -16,7 +16,7 @@ use crate::support::{
     ensemble::{Shape, TestEnsemble},
     members::Members,
     operations::serves,
-    panel::{TestPanel, config, known, signed_in, signed_in_to, test_cluster},
+    panel::{TestPanel, config, empty_namespace, known, signed_in_to, test_cluster},
     people::{program, somebody},
     postgres::TestDatabase,
 };
@@ -56,7 +56,7 @@ async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
 
 #[tokio::test]
 async fn a_credential_that_cannot_be_kept_names_its_field_and_nothing_typed_but_the_password_is_lost() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(empty_namespace()).await;
     let form = |name: &'static str, scope: &'static str| {
         [("kind", "digest"), ("name", name), ("password", "open sesame"), ("scope", scope), ("used_for", "znode_read")]
     };

@@ -7,7 +7,7 @@ use sqlx::Executor;
 
 use crate::support::{
     actor,
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, empty_namespace},
     people::{Program, somebody},
     postgres::TestDatabase,
     process::free,
@@ -20,7 +20,7 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     // Nobody has a session to renew, so the provider is never asked.
     let oidc = json!({ "issuer": format!("http://{}", free()), "client_id": "menagerie", "client_secret": SECRET });
     let oidc = Some(serde_json::from_value(oidc).unwrap());
-    let panel = TestPanel::start(Config { oidc, ..config(&database.url(), vec![test_cluster()]) }).await;
+    let panel = TestPanel::start(Config { oidc, ..config(&database.url(), vec![empty_namespace()]) }).await;
     panel.sign_in().await;
     let services = &panel.panel.services;
     let admin = actor::admin("admin");

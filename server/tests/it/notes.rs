@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::support::{
     members::Members,
     operations::{admin, serves, until},
-    panel::{TestPanel, config, signed_in, test_cluster},
+    panel::{TestPanel, config, empty_namespace, signed_in_to},
     people::{program, somebody},
     postgres::TestDatabase,
 };
@@ -15,7 +15,7 @@ use crate::support::{
 async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are_recorded() {
     let members = Members::start("accepted", 1, "3.9.4").await;
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
+    let panel = TestPanel::start(config(&database.url(), vec![members.cluster()])).await;
     panel.sign_in().await;
     let (services, name) = (&panel.panel.services, app::model::EnsembleName::new("test", &members.namespace, "zk"));
     serves(services, &name).await;
@@ -51,7 +51,7 @@ async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_audit_leaves_as_a_file_and_is_verified_by_whoever_reads_all_of_it() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let auditor = program(&panel, "auditor", "*").await;
     let text = async |path: &str| auditor.ask("GET", path).send().await.unwrap().text().await.unwrap();
     let table = text("/audit/export.csv").await;
@@ -73,7 +73,7 @@ async fn the_audit_leaves_as_a_file_and_is_verified_by_whoever_reads_all_of_it()
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_saved_view_is_its_owners_until_it_is_shared() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let (mei, jonas) = (somebody(&panel, "mei", "viewer", "*").await, somebody(&panel, "jonas", "viewer", "*").await);
     let save = async |name: &str, shared: &str| {
         let answer = mei.post("/views", &[("view", name), ("query", "?cluster=beta"), ("shared", shared)]).await;
@@ -91,7 +91,7 @@ async fn a_saved_view_is_its_owners_until_it_is_shared() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_refusal_is_explained_by_roles_and_names_who_can_change_them() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "test/orders").await;
     let page = mei.read("/access/why?verb=scale&on=test/orders/zk").await.replace("&#x27;", "'");
     for said in [
@@ -108,7 +108,7 @@ async fn a_refusal_is_explained_by_roles_and_names_who_can_change_them() {
 
 #[tokio::test]
 async fn saved_views_are_limited_and_shared_only_among_colleagues() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "test/orders").await;
     let jonas = somebody(&panel, "jonas", "viewer", "test/search").await;
     for number in 0..=30 {

@@ -12,7 +12,7 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     actor,
-    panel::{TestPanel, known, signed_in},
+    panel::{TestPanel, empty_namespace, known, signed_in, signed_in_to},
     people::{Program, program, somebody, told},
 };
 
@@ -22,7 +22,7 @@ async fn send(who: &Program, method: &str, path: &str) -> (u16, Value) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let (status, added) = admin.post("/people", &json!({ "name": "mei", "kind": "person", "role": "viewer", "scope": "test" })).await;
     assert_eq!(status, 201);
@@ -65,7 +65,7 @@ async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_token_shows_its_last_use_and_a_program_has_tokens_of_its_own() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let (_, added) = admin.post("/people", &json!({ "name": "ci", "kind": "service", "role": "viewer", "scope": "*" })).await;
     assert_eq!(added["secret"], Value::Null, "a program has no password");
@@ -122,7 +122,7 @@ async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_token_that_has_ended_is_refused_and_its_stream_ends_with_it() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
     let (account, secret) = (services.list_people(&admin, &Default::default()).await.unwrap().rows.remove(0).id, "mng_for-three-seconds");
     let now = services.clock.now();

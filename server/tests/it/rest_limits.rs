@@ -13,7 +13,7 @@ use tokio::{
 
 use crate::support::{
     actor,
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, empty_namespace},
     people::Program,
     postgres::TestDatabase,
     process::PanelProcess,
@@ -33,7 +33,7 @@ async fn service(panel: &TestPanel) -> Program {
 async fn who_is_too_fast_is_told_how_long_to_wait() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 3, ..LimitsConfig::default() };
-    let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![test_cluster()]) }).await;
+    let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
     let ci = service(&panel).await;
     let began = Instant::now();
     let answers = join_all((0..20).map(|_| ci.ask("GET", "/me").send())).await;
@@ -51,7 +51,7 @@ async fn who_is_too_fast_is_told_how_long_to_wait() {
 async fn strangers_are_counted_by_address_whatever_they_ask_for() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 5, ..LimitsConfig::default() };
-    let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![test_cluster()]) }).await;
+    let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
     let stranger = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     let paths = ["/login", "/", "/api/v1/me", "/events/fleet", "/ui/get_viewer"];
     let ask = |path: &str| stranger.get(format!("{}{path}", panel.url)).bearer_auth("mng_forged").send();
@@ -95,7 +95,7 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
 #[tokio::test(flavor = "multi_thread")]
 async fn tens_of_thousands_of_requests_from_one_address_are_answered_and_leave_no_memory_behind() {
     let database = TestDatabase::new().await;
-    let panel = PanelProcess::start(&database.url(), &test_cluster());
+    let panel = PanelProcess::start(&database.url(), &empty_namespace());
     let address = panel.address().await;
     let request = |path: &str, token: &str| format!("GET {path} HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {token}\r\n\r\n");
     let (stranger, forged) = (request("/login", ""), request("/api/v1/ensembles", "mng_forged"));
@@ -117,7 +117,7 @@ async fn tens_of_thousands_of_requests_from_one_address_are_answered_and_leave_n
 #[tokio::test(flavor = "multi_thread")]
 async fn a_panel_that_is_told_to_stop_waits_for_nobody_who_never_reads() {
     let database = TestDatabase::new().await;
-    let mut panel = PanelProcess::start(&database.url(), &test_cluster());
+    let mut panel = PanelProcess::start(&database.url(), &empty_namespace());
     let address = panel.address().await;
     let _silent = silent::reader(address, &format!("GET /login HTTP/1.1\r\nhost: {address}\r\n\r\n").repeat(150)).await;
     tokio::time::sleep(Duration::from_secs(1)).await;

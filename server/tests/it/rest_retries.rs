@@ -5,13 +5,13 @@ use serde_json::{Value, json};
 
 use crate::support::{
     members::Members,
-    panel::signed_in,
+    panel::{empty_namespace, signed_in_to},
     people::{program, told},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_key_belongs_to_one_request() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let add = |name: &str, key: &str| {
         admin.ask("POST", "/people").header("idempotency-key", key).json(&json!({ "name": name, "kind": "service" })).send()
@@ -30,7 +30,7 @@ async fn a_key_belongs_to_one_request() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_conflict_is_no_answer_to_keep() {
     let shared = Members::shared().await;
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(shared.cluster()).await;
     let ci = program(&panel, "operator", &format!("test/{}", shared.namespace)).await;
     let address = format!("/ensembles/test/{}/zk", shared.namespace);
     panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
@@ -43,7 +43,7 @@ async fn a_conflict_is_no_answer_to_keep() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_secret_is_told_once_also_to_whoever_asks_again() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let add = || admin.ask("POST", "/people").header("idempotency-key", "k-1").json(&json!({ "name": "mei", "kind": "person" })).send();
     let (_, first) = told(add().await.unwrap()).await;
@@ -54,7 +54,7 @@ async fn a_secret_is_told_once_also_to_whoever_asks_again() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn who_hangs_up_and_asks_again_gets_the_answer_of_the_first_time() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     for number in 0..10 {
         let (name, key) = (format!("worker-{number}"), format!("k-{number}"));

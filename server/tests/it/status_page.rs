@@ -8,13 +8,13 @@ use sqlx::Executor;
 use crate::support::{
     members::Members,
     operations::until,
-    panel::{known, patient, signed_in},
+    panel::{known, patient, signed_in, signed_in_to},
     people::program,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_link_shows_one_ensembles_availability_to_anybody_until_it_ends_and_is_kept_nowhere() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let (links, operator) = (known(&panel).await + "/status-links", program(&panel, "operator", "*").await);
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
     let (strip, noon) = (panel.panel.services.status_of(&name).unwrap().strip.clone(), Clock.now().floor(DAY).plus_ms(-DAY / 2));

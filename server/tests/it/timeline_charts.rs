@@ -8,7 +8,10 @@ use app::model::{
 use regex::Regex;
 use server::store::PackedSeries;
 
-use crate::support::panel::{known, signed_in};
+use crate::support::{
+    members::Members,
+    panel::{known, signed_in_to},
+};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 
@@ -31,7 +34,7 @@ fn incident() -> Series {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn roles_peaks_gaps_and_yesterday_are_drawn_as_they_were() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let name = EnsembleName::new("test", address.split('/').nth(3).unwrap(), "zk");
     let mut yesterday = Series::new(NOON.plus_ms(-DAY), HOUR, HOUR);

@@ -10,13 +10,14 @@ use app::model::{
 use server::{clock::Clock, store::TimelineRow};
 
 use crate::support::{
+    members::Members,
     operations::admin,
-    panel::{known, signed_in},
+    panel::{known, signed_in_to},
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_message_follows_its_alert_whichever_was_written_first() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let name = EnsembleName::new("test", known(&panel).await.split('/').nth(3).unwrap(), "zk");
     let sent = |is_resolved| AlertEvent::Sent { receiver: "on-call".into(), is_resolved };
     let newest_first = [sent(true), AlertEvent::Resolved, sent(false), AlertEvent::Fired];

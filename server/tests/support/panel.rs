@@ -52,6 +52,11 @@ pub fn test_cluster() -> ClusterConfig {
     }
 }
 
+/// Returns the test cluster, limited to a namespace without ensembles.
+pub fn empty_namespace() -> ClusterConfig {
+    ClusterConfig { namespace: Some("default".into()), ..test_cluster() }
+}
+
 /// A configuration for tests: short waits, everything else as shipped.
 pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
     Config {
