@@ -29,7 +29,7 @@ test-all: ## everything, in parts; resumes after a failure; PARTS="harm bench" r
 	@$(TIERS)/all.sh $(PARTS)
 
 test-down: ## removes what the tests left up
-	@$(TIERS)/cluster.sh down && $(TIERS)/browser.sh down && end2end/services/services.sh down
+	@$(TIERS)/cluster.sh down && $(TIERS)/cluster.sh down lone && $(TIERS)/browser.sh down && end2end/services/services.sh down
 
 clients: ## generates REST clients in Python and TypeScript, and runs a story of each against a running demo
 	@$(LOCAL)/rest.sh clients

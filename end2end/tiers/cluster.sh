@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | audit [FILTER] | down: tests on real pods (server/tests/cluster). Needs root.
+# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | audit [FILTER] | down [lone]: tests on real pods (server/tests/cluster). Needs root.
 #
 # The node stays up for the next run, until `down`. Only `lone` removes its own.
 set -euo pipefail
@@ -78,6 +78,6 @@ case ${1:-} in
   smoke) on_shared_node "Create, scale, restart, delete" -E 'test(/^smoke::/)' ;;
   exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
   lone | audit) "$@" ;;
-  down) remove_node test && remove_node lone ;;
+  down) remove_node "${2:-test}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac
