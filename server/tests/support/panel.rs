@@ -117,6 +117,8 @@ impl TestPanel {
     /// Starts a panel and waits until it has read its clusters.
     pub async fn start(config: Config) -> Self {
         let _ = rustls::crypto::ring::default_provider().install_default();
+        // Shown if the test fails. The first server of a process sets it up.
+        let _ = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).with_ansi(false).with_test_writer().try_init();
         let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
         let stalled = Duration::from_secs(config.limits.stalled_s.into());
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
