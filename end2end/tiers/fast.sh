@@ -56,7 +56,8 @@ external() {
 
 keycloak() {
   set_up
-  integration_tests keycloak "Tests against Keycloak" --test it --run-ignored only -E 'test(/^external::keycloak::/)'
+  # On a busy machine, several realms at once make Keycloak miss the server's time limit for a request.
+  integration_tests keycloak "Tests against Keycloak" --test it --run-ignored only -E 'test(/^external::keycloak::/)' --test-threads 1
 }
 
 # build_released COMMIT: builds the server of that commit into the cache, once. Needs the repository's history.

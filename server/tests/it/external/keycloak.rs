@@ -7,6 +7,7 @@ use server::config::Config;
 use crate::support::{
     actor,
     keycloak::Realm,
+    operations::until,
     panel::{TestPanel, config, test_cluster},
     people::Program,
     postgres::TestDatabase,
@@ -17,6 +18,8 @@ use crate::support::{
 const GROUP: &str = "zk-operators";
 /// What ingress-nginx accepts by default for the headers of a response.
 const MAX_HEADER_BYTES: usize = 4_096;
+/// A renewal that gets no answer is only repeated after a minute.
+const RENEWAL_TIMEOUT_S: u64 = 75;
 
 /// A panel whose rule makes `GROUP` viewers, and Mei, who has signed in.
 struct SignedIn {
@@ -123,7 +126,7 @@ async fn user_signed_out_in_keycloak_loses_session_and_group_roles() {
     let test = SignedIn::new().await;
     let token = test.create_token().await;
     test.realm.sign_out_user().await;
-    test.panel.until("the session has ended", async || !test.has_session().await).await;
+    until("the session has ended", RENEWAL_TIMEOUT_S, async || !test.has_session().await).await;
     test.panel.until("the role is gone", async || !token.can_view().await).await;
 
     assert_eq!(test.mei.sign_in("/").await, "/");
@@ -136,7 +139,7 @@ async fn user_disabled_in_keycloak_loses_session_and_group_roles() {
     let test = SignedIn::new().await;
     let token = test.create_token().await;
     test.realm.disable_user().await;
-    test.panel.until("the session has ended", async || !test.has_session().await).await;
+    until("the session has ended", RENEWAL_TIMEOUT_S, async || !test.has_session().await).await;
     test.panel.until("the role is gone", async || !token.can_view().await).await;
 }
 
