@@ -23,26 +23,34 @@ up() {
   trap 'echo; echo "Interrupted. make demo goes on where this stopped; make demo-down takes away what is there."; exit 130' INT TERM
   local began=$EPOCHREALTIME
   if [ -z "${KUBECONFIG:-}" ]; then ready_for_node; else ready_for_panel; fi
+  if [ -z "${KUBECONFIG:-}" ]; then
+    # The last crates keep only one core busy, so the clusters start beside them.
+    echo "Building in the background; the logs are in .local/$DEMO/log"
+    meanwhile build build_programs
+    joined node
+    step "Kubernetes: clusters alpha and beta" clusters
+    step "Ensembles: five, with 15 members" serving
+    joined build
+    meanwhile panel-and-people panel_parts
+    step "Clients: trees and sessions" clients
+    step "One volume filled, on purpose" fill_volume
+    joined panel-and-people
+  else
+    build_programs
+    panel_parts
+  fi
+  whole || start rest "$LOCAL/demo.sh" rest
+  printf '%-58s %7.1f s\n' "Everything" "$(seconds_since "$began")"
+  farewell
+}
+
+build_programs() {
   if scripts || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
     ready_for_page
     step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
   else
     step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
   fi
-  if [ -z "${KUBECONFIG:-}" ]; then
-    joined node
-    step "Kubernetes: clusters alpha and beta" clusters
-    step "Ensembles: five, with 15 members" serving
-    meanwhile panel-and-people panel_parts
-    step "Clients: trees and sessions" clients
-    step "One volume filled, on purpose" fill_volume
-    joined panel-and-people
-  else
-    panel_parts
-  fi
-  whole || start rest "$LOCAL/demo.sh" rest
-  printf '%-58s %7.1f s\n' "Everything" "$(seconds_since "$began")"
-  farewell
 }
 
 # Each cluster's ensembles are asked for as soon as it answers, and start while the other is made.

@@ -13,9 +13,7 @@ use_demo() {
   if [ -z "${MENAGERIE_DEMO:-}" ] && [ -f "$STATE/demo/menagerie.toml" ]; then MENAGERIE_DEMO=demo; fi
   export MENAGERIE_DEMO=${MENAGERIE_DEMO:-e2e}
   if [ "$MENAGERIE_DEMO" != e2e ]; then return; fi
-  timed "Rust for wasm32" "$LOCAL/wasm.sh"
-  timed "Build the server and the page" "$LOCAL/build.sh" dev
-  timed "Demo" own_demo up
+  timed "Demo, with its build" own_demo up
   timed "Its operators' ensembles" own_demo settled
 }
 
