@@ -1,4 +1,5 @@
 use super::*;
+#[cfg(feature = "ssr")]
 use crate::model::{
     page::{CompareQuery, FindQuery, UsageQuery},
     znode_change::ZnodeDeed,

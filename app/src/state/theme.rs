@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 /// The name of the cookie.
+#[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
 /// A choice of colours.
