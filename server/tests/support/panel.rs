@@ -149,6 +149,8 @@ impl TestPanel {
 
     /// Signs in as the first administrator.
     pub async fn sign_in(&self) {
+        // The account is created after the server is ready, and an earlier attempt would be counted and audited as a failure.
+        self.until("there is an account", async || self.panel.services.store.has_accounts().await.unwrap_or(false)).await;
         let until = || async { self.post("/login", &[("name", "admin"), ("password", PASSWORD), ("next", "/")]).await };
         self.until("the first sign-in works", async || until().await.headers().get("location").is_some_and(|to| to == "/")).await;
     }
