@@ -12,7 +12,7 @@ use tokio::time::{Duration, timeout};
 use crate::support::{
     actor,
     members::Members,
-    panel::{TestPanel, config, known, test_cluster},
+    panel::{TestPanel, config, empty_namespace, known, signed_in_to, test_cluster},
     people::somebody,
     postgres::TestDatabase,
 };
@@ -86,7 +86,7 @@ async fn a_change_of_binding_acts_on_an_open_stream_within_a_second() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn disabling_an_account_ends_its_session_its_stream_and_its_tokens() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = actor::admin("admin");
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     let mut stream = mei.get("/events/panel").await.bytes_stream();
@@ -100,7 +100,7 @@ async fn disabling_an_account_ends_its_session_its_stream_and_its_tokens() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_session_that_an_administrator_ends_is_over_at_once() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
     let opened = app::model::access::PeopleQuery { open: mei.id.0.clone(), ..Default::default() };
@@ -111,7 +111,7 @@ async fn a_session_that_an_administrator_ends_is_over_at_once() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_last_administrator_stays() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = actor::admin("admin");
     let people = panel.panel.services.list_people(&admin, &Default::default()).await.unwrap();
     let last = &people.rows[0];
@@ -144,7 +144,7 @@ async fn an_administrator_of_a_part_binds_roles_there_and_nowhere_else() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refusals_are_audited_once_a_minute_and_name_the_verb() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     for _ in 0..5 {
         assert_eq!(mei.get("/audit").await.status(), StatusCode::FORBIDDEN);
@@ -155,7 +155,7 @@ async fn refusals_are_audited_once_a_minute_and_name_the_verb() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_secret_is_in_the_answer_and_nowhere_else() {
-    let (panel, database) = panel().await;
+    let (panel, database) = signed_in_to(empty_namespace()).await;
     let answer = panel.post("/access/tokens", &[("name", "ci"), ("role", "viewer"), ("scope", "*"), ("days", "30")]).await;
     let page = answer.text().await.unwrap();
     let secret: String =
@@ -176,7 +176,7 @@ async fn a_new_secret_is_in_the_answer_and_nowhere_else() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_is_wrong_in_a_form_of_access_is_named_and_nothing_typed_is_lost() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in_to(empty_namespace()).await;
     for (form, field) in [
         ([("name", ""), ("kind", "person"), ("role", "viewer"), ("scope", "*")], "Name"),
         ([("name", "mei"), ("kind", "robot"), ("role", "viewer"), ("scope", "*")], "Kind"),

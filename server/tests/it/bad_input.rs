@@ -95,8 +95,8 @@ async fn every_mistyped_field_of_a_new_ensemble_is_named_and_nothing_typed_is_lo
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_second_confirmation_meets_the_operation_that_runs() {
-    let (panel, _database) = panel(vec![test_cluster()]).await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let (panel, _database) = panel(vec![ensemble.cluster()]).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
     let plan = planned(services, &name, &Intent::RESTART).await;
@@ -113,8 +113,8 @@ async fn a_second_confirmation_meets_the_operation_that_runs() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_is_shown() {
-    let (panel, _database) = panel(vec![test_cluster()]).await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let (panel, _database) = panel(vec![ensemble.cluster()]).await;
     serves(&panel.panel.services, &ensemble.name()).await;
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let binary: Vec<u8> = (0..1_000_000_u32).map(|n| (n % 251) as u8).collect();

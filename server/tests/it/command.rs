@@ -7,7 +7,7 @@ use crate::support::{
     ensemble::TestEnsemble,
     members::Members,
     operations::{planned, serves},
-    panel::{TestPanel, config, signed_in, signed_in_to, test_cluster},
+    panel::{TestPanel, config, empty_namespace, signed_in, signed_in_to, test_cluster},
     people::program,
     postgres::TestDatabase,
     shell::Shell,
@@ -109,7 +109,7 @@ async fn watching_prints_a_line_for_each_change_until_the_panel_is_gone() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn shells_complete_it_and_the_audit_is_verified_from_one() {
-    let (panel, database) = signed_in().await;
+    let (panel, database) = signed_in_to(empty_namespace()).await;
     let shell = Shell::new(&panel.url, "");
     for name in ["bash", "zsh", "fish"] {
         let (code, script) = shell.says(&["completion", name]).await;

@@ -6,7 +6,7 @@ use server::http::ui::addresses;
 
 use crate::support::{
     members::Members,
-    panel::{TestPanel, config, known, test_cluster},
+    panel::{TestPanel, config, empty_namespace, known, test_cluster},
     postgres::TestDatabase,
 };
 
@@ -57,7 +57,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_choice_is_remembered_and_leads_back() {
     let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
+    let panel = TestPanel::start(config(&database.url(), vec![empty_namespace()])).await;
     panel.sign_in().await;
     assert!(page(&panel, "/audit", "en", "").await.contains("<html lang=\"en\""));
     let request = panel.client.post(format!("{}/language", panel.url)).header("sec-fetch-site", "same-origin");

@@ -7,15 +7,16 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     ensemble::TestEnsemble,
+    members::Members,
     operations::planned,
-    panel::{TestPanel, config, known, signed_in, test_cluster},
+    panel::{TestPanel, config, known, signed_in, signed_in_to, test_cluster},
     people::{program, told},
     postgres::TestDatabase,
 };
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_program_reads_what_the_pages_show() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
     panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
@@ -33,7 +34,7 @@ async fn a_program_reads_what_the_pages_show() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_objects_of_an_ensemble_are_read_whole_and_no_others() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
     panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;

@@ -12,7 +12,8 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     actor,
-    panel::{TestPanel, empty_namespace, known, signed_in, signed_in_to},
+    members::Members,
+    panel::{TestPanel, empty_namespace, known, signed_in_to},
     people::{Program, program, somebody, told},
 };
 
@@ -87,7 +88,7 @@ async fn a_token_shows_its_last_use_and_a_program_has_tokens_of_its_own() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     for secret in ["", "mng_", "mng_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "x y"] {
         let answer = reqwest::Client::new().get(format!("{}/api/v1/me", panel.url)).header("authorization", format!("Bearer {secret}"));
@@ -148,7 +149,7 @@ async fn a_token_that_has_ended_is_refused_and_its_stream_ends_with_it() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_token_asks_for_no_more_than_its_owner_has() {
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let scope = address.trim_start_matches("/ensembles/").trim_end_matches("/zk").to_owned();
     let mei = somebody(&panel, "mei", "operator", &scope).await;

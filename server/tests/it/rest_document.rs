@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use server::http::api::document;
 
 use crate::support::{
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, empty_namespace, test_cluster},
     people::program,
     postgres::TestDatabase,
 };
@@ -181,7 +181,7 @@ async fn strangers_get_401_and_nobody_gets_what_is_not_promised() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_document_and_its_reader_need_no_internet() {
     let database = TestDatabase::without_schema().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
+    let panel = TestPanel::start(config(&database.url(), vec![empty_namespace()])).await;
     let document: Value = panel.get("/api/v1/openapi.json").await.json().await.unwrap();
     assert_eq!(document["info"]["title"], "Menagerie");
     let page = panel.get("/api/docs/").await;

@@ -12,8 +12,9 @@ use crate::support::{
     actor,
     ensemble::TestEnsemble,
     events::{Events, Told},
+    members::Members,
     operations::{ask, ended, serves, until},
-    panel::{TestPanel, config, known, signed_in, test_cluster},
+    panel::{TestPanel, config, known, signed_in, signed_in_to, test_cluster},
     people::{Program, program, somebody, told},
     postgres::TestDatabase,
     silent,
@@ -88,7 +89,7 @@ async fn what_comes_and_goes_during_a_break_is_told_after_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
-    let (panel, _database) = signed_in().await;
+    let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
     let ci = program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await;
@@ -122,7 +123,7 @@ async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
 async fn limited(limits: LimitsConfig) -> (TestPanel, TestDatabase) {
     let database = TestDatabase::new().await;
     let probe = ProbeConfig { srvr_interval_ms: 50, mntr_interval_ms: 50, ..ProbeConfig::default() };
-    let panel = TestPanel::start(Config { limits, probe, ..config(&database.url(), vec![test_cluster()]) }).await;
+    let panel = TestPanel::start(Config { limits, probe, ..config(&database.url(), vec![Members::shared().await.cluster()]) }).await;
     panel.sign_in().await;
     (panel, database)
 }

@@ -18,7 +18,7 @@ use crate::support::{
     identity::changed_kubeconfig,
     kube::panel_kubeconfig,
     operations::until,
-    panel::{TestPanel, config, test_cluster},
+    panel::{TestPanel, config, empty_namespace, test_cluster},
     postgres::TestDatabase,
     process::PanelProcess,
     proxy::Proxy,
@@ -33,7 +33,7 @@ async fn a_panel_that_owns_nothing_in_its_database_lets_people_in_and_records_it
     database.pool.execute(role).await.unwrap();
     database.store.migrate().await.unwrap();
     let url = database.url_of("menagerie_app");
-    let panel = TestPanel::start(config(&url, vec![test_cluster()])).await;
+    let panel = TestPanel::start(config(&url, vec![empty_namespace()])).await;
     panel.sign_in().await;
     let recorded: i64 =
         sqlx::query_scalar("select count(*) from audit_event where action = 'sign_in'").fetch_one(&database.pool).await.unwrap();

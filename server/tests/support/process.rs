@@ -61,9 +61,10 @@ impl PanelProcess {
     /// The same with more variables of the environment.
     pub fn start_among(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
         let kubeconfig = cluster.kubeconfig.as_ref().unwrap().display();
+        let namespace = cluster.namespace.as_ref().map(|name| format!("namespace = '{name}'\n")).unwrap_or_default();
         let listen = free();
         let text = format!(
-            "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\nkubeconfig = '{kubeconfig}'\n\
+            "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\nkubeconfig = '{kubeconfig}'\n{namespace}\
              [operation]\nsteady_s = 4\nwatch_s = 2\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
             cluster.name
         );
