@@ -1,5 +1,4 @@
-//! A plain ensemble in a namespace of its own, as somebody without this panel would have made it; the namespace goes when it
-//! is dropped.
+//! A plain ensemble in a namespace of its own, as somebody without this panel would have made it. It is removed when dropped.
 
 use app::model::EnsembleName;
 use k8s_openapi::api::{
@@ -25,6 +24,8 @@ pub struct TestEnsemble {
     pub client: Client,
     pub namespace: String,
     kubelet: Option<Kubelet>,
+    /// Whether a later run needs a namespace of the same name.
+    has_fixed_name: bool,
 }
 
 /// What may be peculiar about an ensemble.
@@ -73,12 +74,14 @@ impl TestEnsemble {
         let namespaces = Api::<Namespace>::all(client.clone());
         until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("an answer").is_none()).await;
         namespaces.create(&PostParams::default(), &object(json!({"metadata": {"name": namespace}}))).await.expect("a namespace");
-        Self { client, namespace: namespace.into(), kubelet: None }
+        Self { client, namespace: namespace.into(), kubelet: None, has_fixed_name: false }
     }
 
     /// The same as [`Self::plain`], in a namespace of that name.
     pub async fn plain_in(namespace: &str, cluster: &ClusterConfig, members: u16) -> Self {
-        Self::in_namespace(namespace, cluster).await.add_ensemble(members, &Shape::default()).await
+        let mut ensemble = Self::in_namespace(namespace, cluster).await;
+        ensemble.has_fixed_name = true;
+        ensemble.add_ensemble(members, &Shape::default()).await
     }
 
     /// Members that were told of each other at start, without `reconfig`.
@@ -206,7 +209,9 @@ impl Drop for TestEnsemble {
             let logs = if crate::TIER == Tier::Node { node::last_words } else { loopback::log_tails };
             eprintln!("{}", logs(&self.namespace));
         }
-        members::delete_namespace_blocking(&self.namespace);
+        if self.kubelet.is_none() || self.has_fixed_name {
+            members::delete_namespace_blocking(&self.namespace);
+        }
     }
 }
 

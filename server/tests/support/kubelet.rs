@@ -12,10 +12,13 @@ use std::{
 };
 
 use futures::StreamExt;
-use k8s_openapi::api::core::v1::{ConfigMap, Event, PersistentVolumeClaim, Pod};
+use k8s_openapi::api::{
+    apps::v1::StatefulSet,
+    core::v1::{ConfigMap, Event, PersistentVolumeClaim, Pod, Service},
+};
 use kube::{
     Api, Client, Resource, ResourceExt,
-    api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions},
+    api::{ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams, Preconditions},
     runtime::{WatchStreamExt, watcher},
 };
 use serde_json::{Value, json};
@@ -32,7 +35,9 @@ use super::{
 /// The node in `end2end/services/objects.yaml`.
 const NODE: &str = "loopback";
 
-/// Runs the pods of a namespace. Dropping it stops the servers and removes their pods.
+/// Runs the pods of a namespace. Dropping it stops the servers and removes the ensemble.
+///
+/// The namespace can stay. Deleting it would cost the API server over a hundred requests.
 pub struct Kubelet {
     stop: CancellationToken,
     thread: Option<thread::JoinHandle<()>>,
@@ -53,7 +58,7 @@ impl Kubelet {
             tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
                 let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace), namespace, zoo_cfg };
                 stopped.run_until_cancelled(runner.run()).await;
-                runner.remove_pods().await;
+                runner.remove_ensemble().await;
             });
         });
         Some(Self { stop, thread: Some(thread) })
@@ -158,9 +163,19 @@ impl PodRunner {
         drop(self.pods().delete(&pod.name_any(), &now).await);
     }
 
-    /// Removes the pods at once: without a kubelet they would keep their namespace from being deleted.
-    async fn remove_pods(&self) {
-        drop(self.pods().delete_collection(&DeleteParams::default().grace_period(0), &ListParams::default()).await);
+    /// Deletes without a grace period, because no kubelet is left to confirm that the pods have stopped.
+    async fn remove_ensemble(&self) {
+        let now = DeleteParams::default().grace_period(0);
+        let kinds = [
+            ApiResource::erase::<StatefulSet>(&()),
+            ApiResource::erase::<Pod>(&()),
+            ApiResource::erase::<PersistentVolumeClaim>(&()),
+            ApiResource::erase::<Service>(&()),
+        ];
+        for kind in kinds {
+            let objects = Api::<DynamicObject>::namespaced_with(self.client.clone(), &self.namespace, &kind);
+            drop(objects.delete_collection(&now, &ListParams::default()).await);
+        }
     }
 }
 

@@ -37,7 +37,7 @@ const SUPER_DIGEST: &str = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 pub struct Members {
     pub namespace: String,
     pub addresses: Vec<SocketAddr>,
-    _kubelet: Option<Kubelet>,
+    kubelet: Option<Kubelet>,
 }
 
 /// A client of the test node.
@@ -76,7 +76,7 @@ impl Members {
         for ordinal in 0..count {
             addresses.push(serving(&pods, &format!("zk-{ordinal}")).await);
         }
-        Self { namespace, addresses, _kubelet: kubelet }
+        Self { namespace, addresses, kubelet }
     }
 
     /// Three members that all tests share, in all processes. The first test to ask starts them, and nobody stops them.
@@ -103,7 +103,9 @@ impl Members {
 
     /// Takes them away.
     pub async fn end(self) {
-        let _ = Api::<Namespace>::all(kube().await).delete(&self.namespace, &DeleteParams::default()).await;
+        if self.kubelet.is_none() {
+            let _ = Api::<Namespace>::all(kube().await).delete(&self.namespace, &DeleteParams::default()).await;
+        }
     }
 
     /// Each member's answer to `srvr`.
