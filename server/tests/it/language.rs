@@ -2,6 +2,7 @@
 
 use std::{fs, path::Path};
 
+use aho_corasick::AhoCorasick;
 use server::http::ui::addresses;
 
 use crate::support::{
@@ -40,6 +41,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
     known(&panel).await;
     let (sentences, name) = (english(), ["test", shared.namespace.as_str(), "zk", "remove"]);
     assert!(sentences.len() > 200);
+    let english = AhoCorasick::new(&sentences).unwrap();
     let mut left = Vec::new();
     for route in addresses() {
         let mut parts = name.iter();
@@ -49,7 +51,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
         assert!(text.contains("<html lang=\"zh-Hans\""), "{path}");
         // What the page carries for the browser besides its markup are the model's own words.
         let shown = text.split("<script").map(|part| part.split_once("</script>").map_or(part, |(_, rest)| rest)).collect::<String>();
-        left.extend(sentences.iter().filter(|sentence| shown.contains(sentence.as_str())).map(|sentence| format!("{path}: {sentence}")));
+        left.extend(english.find_overlapping_iter(&shown).map(|found| format!("{path}: {}", &shown[found.range()])));
     }
     assert!(left.is_empty(), "{}", left.join("\n"));
 }
