@@ -29,7 +29,9 @@ impl Records {
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let damaged = || io::Error::other("it is damaged");
         let Some(content) = &mut self.content else { return if self.unpacked.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };
-        let enough = self.unpacked.get_ref().len() + PIECE;
+        // What the last call left is the start of a line.
+        let unfinished = self.unpacked.get_ref().len();
+        let enough = unfinished + PIECE;
         while self.unpacked.get_ref().len() < enough {
             if !self.packed.is_empty() {
                 let taken = self.unpacked.write(&self.packed)?;
@@ -46,10 +48,14 @@ impl Records {
             }
         }
         let text = self.unpacked.get_mut();
-        let whole = text.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
-        let records: Option<Vec<Record>> =
-            text.drain(..whole).as_slice().split_inclusive(|byte| *byte == b'\n').map(Record::of_line).collect();
-        records.map(Some).ok_or_else(damaged)
+        let mut records = Vec::new();
+        let mut start = 0;
+        for end in memchr::memchr_iter(b'\n', &text[unfinished..]).map(|at| unfinished + at + 1) {
+            records.push(Record::of_line(&text[start..end]).ok_or_else(damaged)?);
+            start = end;
+        }
+        text.drain(..start);
+        Ok(Some(records))
     }
 }
 
