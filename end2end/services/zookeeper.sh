@@ -14,8 +14,8 @@ server() {
   local home class_path
   home=$(home_of "$1")
   class_path=$(printf '%s:' "$home"/lib/*.jar)
-  exec java -Xmx160m -Xss512k -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:-UsePerfData \
-    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
+  exec java -Xmx160m -Xss512k -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData \
+    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseTransparentHugePages \
     -Dlogback.configurationFile="$LOCAL/images/logback.xml" "${@:3}" -cp "${class_path%:}" org.apache.zookeeper.server.quorum.QuorumPeerMain "$2"
 }
 

@@ -91,9 +91,12 @@ async fn migrated_template() -> String {
         // Only a complete one gets the name.
         let draft = TestDatabase::without_schema().await;
         draft.store.migrate().await.expect("the migrations run on an empty database");
+        // Otherwise each copy would set the hint bits of its catalogs again.
+        draft.pool.execute("vacuum freeze").await.unwrap();
+        draft.pool.close().await;
         let disconnect = "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = $1 and usename = current_user";
         sqlx::query(disconnect).bind(&draft.name).execute(&mut admin).await.unwrap();
-        admin.execute(sqlx::AssertSqlSafe(format!("create database {template} template {}", draft.name))).await.unwrap();
+        admin.execute(sqlx::AssertSqlSafe(format!("create database {template} template {} strategy file_copy", draft.name))).await.unwrap();
     }
     template
 }
