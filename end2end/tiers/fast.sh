@@ -32,7 +32,8 @@ all() {
   set_up
   lint
   timed "Build" cargo test "${NATIVE_CRATES[@]}" --no-run
-  timed "Unit tests" nextest "${NATIVE_CRATES[@]}" --lib --bins
+  # Not with nextest: most of these tests take less time than the start of a process.
+  timed "Unit tests" timeout --foreground 600 cargo test --quiet --no-fail-fast "${NATIVE_CRATES[@]}" --lib --bins
   integration_tests fast "Integration tests" --test it
 }
 
