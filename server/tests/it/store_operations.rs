@@ -175,6 +175,22 @@ async fn an_operation_is_left_to_a_replica_that_knows_its_cluster() {
 }
 
 #[tokio::test]
+async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
+    let db = TestDatabase::new().await;
+    begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
+    let of_a_newer_version = "update operation set plan = '{}', asked_at = asked_at - interval '1 hour' returning operation::text";
+    let before: String = sqlx::query_scalar(of_a_newer_version).fetch_one(&db.pool).await.unwrap();
+    let readable = begin(&db.store, &EnsembleName { namespace: "other".into(), ..orders() }, Intent::RESTART).await.unwrap();
+
+    assert_eq!(db.store.lease_next("older", at(1), LEASE, &here()).await.unwrap().unwrap().row.id, readable);
+    assert!(db.store.lease_next("older", at(2), LEASE, &here()).await.unwrap().is_none());
+    let after: String =
+        sqlx::query_scalar("select operation::text from operation where namespace <> 'other'").fetch_one(&db.pool).await.unwrap();
+    assert_eq!(after, before);
+    assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
+}
+
+#[tokio::test]
 async fn a_renewed_lease_holds_and_one_given_back_is_free_at_once() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();

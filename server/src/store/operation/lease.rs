@@ -11,37 +11,54 @@ use app::model::{
 use sqlx::types::{Json, Uuid};
 
 use super::{Lease, Progress, record};
-use crate::store::{Result, Store, error::ask};
+use crate::store::{Error, Result, Store, error::ask};
 
 impl Store {
     /// Takes the oldest operation that waits for an engine: queued, running under a lease that ran out or was given back, or paused and asked
     /// to go on or to end. It runs when this returns; a wish to go on is fulfilled by that, a wish to end is left for the engine. Those of other Kubernetes
     /// clusters than these are left to a replica that knows them; ended by a person they can be here, too.
+    ///
+    /// An operation that this version can't read is left unchanged, for a replica that can.
     pub async fn lease_next(&self, holder: &str, now: Timestamp, lease_for: Duration, clusters: &[String]) -> Result<Option<Operation>> {
-        let leased = sqlx::query_scalar!(
-            "update operation
-             set state = 'running', lease_holder = $1, lease_until = now() + make_interval(secs => $3),
-                 started_at = coalesce(started_at, greatest($2, asked_at)),
-                 trouble = null, wish = nullif(wish, 'continue')
-             where id = (
-                select id from operation
-                where (cluster = any($4) or wish = 'abort')
-                  and (state = 'queued'
-                    or state = 'running' and (lease_until is null or lease_until < now())
-                    or state = 'paused' and wish in ('continue', 'abort'))
-                order by asked_at limit 1
-                for update skip locked)
-             returning id",
-            holder,
-            now.to_datetime(),
-            lease_for.as_secs_f64(),
+        let waiting = sqlx::query_scalar!(
+            "select id from operation
+             where (cluster = any($1) or wish = 'abort')
+               and (state = 'queued'
+                 or state = 'running' and (lease_until is null or lease_until < now())
+                 or state = 'paused' and wish in ('continue', 'abort'))
+             order by asked_at",
             clusters,
         );
-        let leased = ask("lease an operation", leased.fetch_optional(&self.pool)).await?;
-        match leased {
-            Some(id) => record::find(self, id).await,
-            None => Ok(None),
+        for id in ask("list the waiting operations", waiting.fetch_all(&self.pool)).await? {
+            match record::find(self, id).await {
+                Ok(_) => {}
+                Err(Error::Unreadable { .. }) => continue,
+                Err(error) => return Err(error),
+            }
+            // Checks the conditions again: another engine may have been faster.
+            let lease = sqlx::query!(
+                "update operation
+                 set state = 'running', lease_holder = $1, lease_until = now() + make_interval(secs => $3),
+                     started_at = coalesce(started_at, greatest($2, asked_at)),
+                     trouble = null, wish = nullif(wish, 'continue')
+                 where id = (
+                    select id from operation
+                    where id = $5 and (cluster = any($4) or wish = 'abort')
+                      and (state = 'queued'
+                        or state = 'running' and (lease_until is null or lease_until < now())
+                        or state = 'paused' and wish in ('continue', 'abort'))
+                    for update skip locked)",
+                holder,
+                now.to_datetime(),
+                lease_for.as_secs_f64(),
+                clusters,
+                id,
+            );
+            if ask("lease an operation", lease.execute(&self.pool)).await?.rows_affected() == 1 {
+                return record::find(self, id).await;
+            }
         }
+        Ok(None)
     }
 
     /// Holds on to an operation for some time more.
