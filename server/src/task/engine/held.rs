@@ -7,14 +7,17 @@ use app::model::{
     member::Srvr,
     operation::{Check, Condition, Held, OperationState, Trouble},
 };
+use tokio::time::sleep;
+use tracing::warn;
 
 use super::{
     conditions::{check, is_less},
     guard,
     halt::Halt,
     look::{Look, serving},
-    run::Run,
+    run::{RETRY, Run},
 };
+use crate::store;
 
 /// While a lone member has served for no longer than this no session can have ended for want of its client: it holds what its disk held.
 const JUST_BACK_MS: i64 = 3_000;
@@ -40,20 +43,37 @@ pub(super) async fn note(run: &mut Run<'_>, myid: Option<MyId>) -> Result<(), Ha
 }
 
 /// Notes what the ensemble held when it was stopped, so that less after its start is a loss, too. Without a record of it nothing is compared.
+///
+/// A failed query is tried again. An unreadable record counts as none, because the ensemble could otherwise never be started.
 pub(super) async fn recall(run: &mut Run<'_>) -> Result<(), Halt> {
-    if run.progress.steps[run.at].held.is_none() {
-        run.progress.steps[run.at].held = held_at_stop(run).await;
-        run.save().await?;
+    if run.progress.steps[run.at].held.is_some() {
+        return Ok(());
     }
-    Ok(())
+    run.progress.steps[run.at].held = loop {
+        match held_at_stop(run).await {
+            Ok(held) => break held,
+            Err(error @ store::Error::Unreadable { .. }) => {
+                warn!(operation.id = %run.id, %error, "starting `{}` without comparing its data with that before the stop", run.name);
+                break None;
+            }
+            Err(error) => warn!(operation.id = %run.id, %error, "could not read the last stop of `{}`", run.name),
+        }
+        if run.stop.is_cancelled() {
+            return Err(Halt::Stopping);
+        }
+        sleep(RETRY).await;
+    };
+    run.save().await.map(drop)
 }
 
-async fn held_at_stop(run: &Run<'_>) -> Option<Held> {
+async fn held_at_stop(run: &Run<'_>) -> store::Result<Option<Held>> {
     let store = &run.services.store;
-    let newest = store.operations_of(&run.name, RECENT).await.ok()?;
-    let stop = newest.into_iter().find(|row| row.action == ActionKind::Stop && row.state == OperationState::Succeeded)?;
-    let stop = store.find_operation(&stop.id).await.ok().flatten().filter(|stop| stop.plan.uid == run.plan.uid)?;
-    stop.steps.iter().filter_map(|record| record.held).max_by_key(|held| held.zxid)
+    let newest = store.operations_of(&run.name, RECENT).await?;
+    let Some(stop) = newest.into_iter().find(|row| row.action == ActionKind::Stop && row.state == OperationState::Succeeded) else {
+        return Ok(None);
+    };
+    let stop = store.find_operation(&stop.id).await?.filter(|stop| stop.plan.uid == run.plan.uid);
+    Ok(stop.and_then(|stop| stop.steps.iter().filter_map(|record| record.held).max_by_key(|held| held.zxid)))
 }
 
 /// The member that came back has at least what was noted.
