@@ -239,6 +239,13 @@ mod tests {
         assert!(!is_accepted(serde_json::json!({ "aud": ["menagerie", "other"], "azp": "other" })));
     }
 
+    #[test]
+    fn stored_tokens_of_the_released_format_decrypt() {
+        let (company, _) = company();
+        let tokens: Kept = company.seal.open("AAECAwQFBgcICQoLHUqyR2YYSmGbENasuFKwRApLpLbSKKVHxk2SeAQ7-K9rLbGDV8LUv1SFyqu-9Q").unwrap();
+        assert_eq!((tokens.refresh.as_deref(), tokens.id_token.as_str()), (Some("r"), "i"));
+    }
+
     #[tokio::test]
     async fn sign_out_cookie_is_small_for_any_token() {
         let (company, _) = company();
