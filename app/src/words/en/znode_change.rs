@@ -213,7 +213,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ),
         ZnodeObstacle::NotKept => so(
             "This change can't be undone.".into(),
-            "The earlier data was too large to store, is configured as secret, or is older than 30 days.",
+            "The earlier data was too large to store, is configured as secret, is older than 30 days, or is unreadable.",
         ),
         ZnodeObstacle::NoUndo(reason) => {
             so(format!("Nothing was changed: no undo can be stored. {}", no_undo(reason)), "Confirm again to go on without one.")

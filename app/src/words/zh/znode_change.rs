@@ -197,7 +197,7 @@ pub fn obstacle(path: &ZnodePath, obstacle: ZnodeObstacle) -> (String, String) {
         ZnodeObstacle::NotOffered => {
             so(format!("集群无法以这种方式创建 {path}。"), "容器节点需要 ZooKeeper 3.5，存活时间需要 extendedTypesEnabled=true。")
         }
-        ZnodeObstacle::NotKept => so("此修改无法撤销。".into(), "之前的数据过大、被配置为机密，或已超过 30 天。"),
+        ZnodeObstacle::NotKept => so("此修改无法撤销。".into(), "之前的数据过大、被配置为机密、已超过 30 天，或无法读取。"),
         ZnodeObstacle::NoUndo(reason) => so(format!("未做任何修改：无法保存撤销所需的数据。{}", no_undo(reason)), "如要继续，请再次确认。"),
         ZnodeObstacle::NotCompleted => so("此修改无法撤销。".into(), "它已失败，或结果未知。"),
         ZnodeObstacle::Superseded => so(format!("{path} 之后又被修改过。"), "请直接编辑。"),

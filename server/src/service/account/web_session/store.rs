@@ -37,7 +37,13 @@ impl SessionStore for WebSessions {
 
     async fn load(&self, id: &Id) -> SessionResult<Option<Record>> {
         let Some(row) = self.find(key_of(id)).await? else { return Ok(None) };
-        let data = rmp_serde::from_slice(&row.data).map_err(|error| SessionError::Decode(error.to_string()))?;
+        // The parser's message could quote the session's data.
+        let data = rmp_serde::from_slice(&row.data).map_err(|_| "its data is not understood");
+        let data = self
+            .store
+            .unreadable
+            .check("web_session", hex::encode(&key_of(id)[..8]), data)
+            .map_err(|cause| SessionError::Decode(cause.into()))?;
         Ok(Some(Record { id: *id, data, expiry_date: row.expires_at.to_datetime() }))
     }
 
