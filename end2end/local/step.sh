@@ -12,7 +12,12 @@ step() {
   shift
   log=$(files_of "$title").log
   printf '%-58s ' "$title"
-  if counted "$log.used" "$@" </dev/null >"$log" 2>&1; then
+  # Not as a condition, where `set -e` would have no effect inside.
+  set +e
+  counted "$log.used" "$@" </dev/null >"$log" 2>&1
+  local status=$?
+  set -e
+  if [ "$status" = 0 ]; then
     printf '%s\n' "$(took "$began" "$log.used")"
   else
     failed "$title" "$log" "$began"
@@ -25,7 +30,7 @@ counted() {
   local file=$1
   shift
   (
-    "$@"
+    (set -e; "$@")
     code=$?
     awk -v hz="$(getconf CLK_TCK)" '{ print ($14 + $15 + $16 + $17) / hz }' "/proc/$BASHPID/stat" >"$file"
     exit "$code"

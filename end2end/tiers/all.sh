@@ -19,6 +19,9 @@ packages() {
   (cd dist && sha256sum --check --quiet SHA256SUMS && tar -xzf menagerie-*-linux-*.tar.gz -C "$folder" && dpkg-deb -x menagerie_*.deb "$folder")
   "$folder/usr/bin/menagerie" --version
   env "$folder"/menagerie-*/menagerie completion bash | bash
+  "$SERVICES/programs.sh" helm
+  "$BIN/helm" lint dist/menagerie-*.tgz
+  tar -xOf dist/menagerie-*-image-*.tar ./index.json | grep -F library/menagerie:
   rm -r "$folder"
 }
 
