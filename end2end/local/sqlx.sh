@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# sqlx.sh write|check [CARGO COMMAND...]: the answers of Postgres that checked queries are compiled against offline (.sqlx), made anew from the migrations in a
-# throw-away Postgres. `check` fails where the committed ones differ. They are written by whatever compiles the server: `cargo check`, unless another command is
-# named. sqlx-cli is not needed for it.
+# sqlx.sh write|check: the answers of Postgres that checked queries are compiled against offline (.sqlx), made anew from the migrations in a
+# throw-away Postgres. `check` fails where the committed ones differ. sqlx-cli is not needed for it.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 verb=${1:?write or check}
@@ -14,23 +13,9 @@ url=$("$LOCAL/postgres.sh" url sqlx sqlx)
 
 psql -q "$server" -c 'create database sqlx'
 for migration in "$REPO"/migrations/*.sql; do psql -q -v ON_ERROR_STOP=1 --single-transaction "$url" -f "$migration" >/dev/null; done
-# The macros write as they are expanded, so what holds them must be compiled again, and nothing else: what is built of it stays fresh.
+# The macros write as they are expanded. A new SQLX_OFFLINE_DIR makes Cargo check the server again (server/src/store.rs).
 cd "$REPO"
-roots=(server/src/lib.rs server/src/main.rs)
-was=() now=()
-for root in "${roots[@]}"; do
-  was+=("$(stat -c %y "$root")")
-  touch "$root"
-  now+=("$(stat -c %y "$root")")
-done
-command=("${@:2}") failed=0
-((${#command[@]})) || command=(check --lib)
-SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo "${command[@]}" "${NATIVE_CRATES[@]}" || failed=1
-for i in "${!roots[@]}"; do
-  # Unless somebody has edited it meanwhile.
-  [ "$(stat -c %y "${roots[$i]}")" != "${now[$i]}" ] || touch -d "${was[$i]}" "${roots[$i]}"
-done
-[ "$failed" = 0 ]
+SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo check --lib "${NATIVE_CRATES[@]}"
 
 if [ "$verb" = write ]; then
   rm -rf .sqlx

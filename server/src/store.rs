@@ -55,6 +55,9 @@ pub use znode_change::{Incarnation, Undo};
 
 use error::ask;
 
+// Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
+const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
+
 /// How long a request may wait for a connection: without Postgres, pages must not wait longer than this for what they can do without.
 const ACQUIRE: Duration = Duration::from_secs(2);
 
