@@ -45,7 +45,7 @@ up() {
 }
 
 build_programs() {
-  if scripts || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
+  if scripts || [ "$DEMO" = e2e ] || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
     ready_for_page
     step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
   else
