@@ -12,10 +12,18 @@ clean_up() {
 export MENAGERIE_AUDIT_FOLDER=$STATE/audit-ci
 rm -rf "$MENAGERIE_AUDIT_FOLDER"
 
+checks_without_node() {
+  "$TIERS/fast.sh" external
+  "$TIERS/static.sh" all
+}
+
 make test
-"$TIERS/static.sh" all
-"$TIERS/fast.sh" external
+# First and alone, because two runs of apt would fail on its lock.
+timed "Debian packages" "$LOCAL/packages.sh" node
+# The tests on pods mostly wait.
+meanwhile without-node checks_without_node
 "$TIERS/cluster.sh" smoke
 "$TIERS/cluster.sh" down
+joined without-node
 "$TIERS/cluster.sh" audit the_tests_asked_for_nothing_but
 MENAGERIE_DEMO=e2e "$TIERS/browser.sh" main
