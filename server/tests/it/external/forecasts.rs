@@ -91,7 +91,8 @@ async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_re
     until("its certificate is read", 120, async || status().members[0].survey.certificate.is_some()).await;
     let survey = status().members[0].survey;
     assert_eq!(survey.certificate.map(|one| one.until.ms() - one.from.ms()), Some(30 * DAY));
-    assert_eq!((survey.clock_offset_s, survey.usage.cpu, survey.usage.memory), (Some(0), Some(0.5), Some(0.75)));
+    assert_eq!((survey.clock_offset_s, survey.usage.memory), (Some(0), Some(0.75)));
+    assert!(survey.usage.cpu.is_some_and(|used| (used - 0.5).abs() < 1e-9), "{survey:?}");
     assert!(survey.usage.volume.is_some_and(|used| (0.79..0.81).contains(&used)), "{survey:?}");
 
     let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
