@@ -19,7 +19,7 @@ esac
 # licences FILE: of every crate that is in the program, what its authors wrote about it.
 licences() {
   local crate folder
-  cargo tree -p menagerie -e normal --prefix none --format '{p}|{l}' --locked | sed 's/ (\*)//' | sort -u | grep -v "($REPO" | while IFS='|' read -r crate licence; do
+  cargo tree -p menagerie -e normal --prefix none --format '{p}|{l}' --locked | sed 's/ (\*)//; s/ (proc-macro)//' | sort -u | grep -v "($REPO" | while IFS='|' read -r crate licence; do
     folder=$(ls -d "${CARGO_HOME:-$HOME/.cargo}"/registry/src/*/"${crate/ v/-}" | head -n 1)
     printf '\n==== %s: %s\n\n' "$crate" "$licence"
     find "$folder" -maxdepth 1 -type f \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) | sort | xargs -r -d '\n' cat
