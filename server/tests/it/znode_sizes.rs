@@ -87,7 +87,7 @@ async fn no_request_adds_more_than_64_mb() {
     assert_eq!(exported, 3_102);
     back_up_within_the_cap(&database, &ensemble, 3_103).await;
     let large_acls = [
-        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('digest', f'{n:09000}:hash', read=True) for n in range(100)]",
+        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('digest', f'{n:x<9000}:hash', read=True) for n in range(100)]",
         "zk.create('/acls')",
         "for n in range(80): zk.create(f'/acls/{n}', acl=acl)",
     ];
