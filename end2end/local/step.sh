@@ -88,9 +88,11 @@ joined() {
 }
 # What the script itself does at its end follows.
 end_asides() {
-  local name
+  local status=$? name
   for name in "${!aside[@]}"; do kill -- "-${aside[$name]}" 2>/dev/null || true; done
   eval "set -- $own_end"
+  # Restores $? for that trap, which may exit with it. The `&&` keeps `set -e` from ending this one.
+  (exit "$status") && :
   eval "${3:-}"
 }
 
