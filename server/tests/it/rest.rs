@@ -6,11 +6,12 @@ use serde_json::{Value, json};
 use tokio::time::{Duration, timeout};
 
 use crate::support::{
+    actor,
     ensemble::TestEnsemble,
     members::Members,
     operations::planned,
     panel::{TestPanel, config, known, signed_in, signed_in_to, test_cluster},
-    people::{program, told},
+    people::{program, somebody, told},
     postgres::TestDatabase,
 };
 
@@ -64,26 +65,24 @@ async fn a_list_read_in_pieces_is_the_whole_list_and_a_foreign_cursor_is_refused
     let all = admin.get("/audit").await.1["items"].as_array().unwrap().len();
     assert!(all > 5, "{all}");
     known(&panel).await;
-    let pages_match_list = async || {
-        let (_, whole) = admin.get("/ensembles").await;
-        let mut pieces = Vec::new();
-        let mut next = String::new();
-        loop {
-            let (status, piece) = admin.get(&format!("/ensembles?limit=1{next}")).await;
-            assert_eq!(status, 200);
-            if piece["total"] != whole["total"] {
-                return false;
-            }
-            pieces.extend(piece["items"].as_array().unwrap().clone());
-            let Some(cursor) = piece["next"].as_str() else { break };
-            next = format!("&cursor={cursor}");
-        }
-        let names = |items: &[Value]| items.iter().map(|item| item["namespace"].to_string()).collect::<Vec<_>>();
-        pieces.len() > 1 && names(&pieces) == names(whole["items"].as_array().unwrap())
-    };
-    let _second = TestEnsemble::plain(&test_cluster(), 1).await;
-    // Other tests add and remove ensembles meanwhile.
-    panel.until("several pages add up to the whole list", pages_match_list).await;
+    let second = TestEnsemble::plain(&test_cluster(), 1).await;
+    // Other tests add and remove ensembles meanwhile, so this reader sees only two that stay.
+    let mei = somebody(&panel, "mei", "viewer", &format!("test/{}", Members::shared().await.namespace)).await;
+    panel.panel.services.bind_role(&actor::admin("admin"), &mei.id, "viewer", &format!("test/{}", second.namespace)).await.unwrap();
+    let list = async |query: &str| told(mei.get(&format!("/api/v1/ensembles{query}")).await).await;
+    panel.until("both serve", async || list("?health=serves").await.1["items"].as_array().unwrap().len() == 2).await;
+    let (_, whole) = list("").await;
+    let mut pieces = Vec::new();
+    let mut next = String::new();
+    loop {
+        let (status, piece) = list(&format!("?limit=1{next}")).await;
+        assert_eq!((status, &piece["total"]), (200, &whole["total"]));
+        pieces.extend(piece["items"].as_array().unwrap().clone());
+        let Some(cursor) = piece["next"].as_str() else { break };
+        next = format!("&cursor={cursor}");
+    }
+    let names = |items: &[Value]| items.iter().map(|item| item["namespace"].to_string()).collect::<Vec<_>>();
+    assert_eq!(names(&pieces), names(whole["items"].as_array().unwrap()));
     for path in ["/ensembles?cursor=AAAA", "/operations?cursor=x", "/audit?cursor=%25", "/ensembles?health=serves&cursor=eyJ4"] {
         assert_eq!(admin.get(path).await.1["kind"], "bad_cursor", "{path}");
     }
