@@ -36,14 +36,14 @@ impl SessionStore for WebSessions {
     }
 
     async fn load(&self, id: &Id) -> SessionResult<Option<Record>> {
-        let Some(row) = self.find(key_of(id)).await? else { return Ok(None) };
-        // The parser's message could quote the session's data.
-        let data = rmp_serde::from_slice(&row.data).map_err(|_| "its data is not understood");
-        let data = self
-            .store
-            .unreadable
-            .check("web_session", hex::encode(&key_of(id)[..8]), data)
-            .map_err(|cause| SessionError::Decode(cause.into()))?;
+        let key = key_of(id);
+        let Some(row) = self.find(key).await? else { return Ok(None) };
+        let Ok(data) = rmp_serde::from_slice(&row.data) else {
+            // The parser's message could quote the session's data.
+            let cause = "its data is not understood";
+            self.store.unreadable.record("web_session", hex::encode(&key[..8]), cause);
+            return Err(SessionError::Decode(cause.into()));
+        };
         Ok(Some(Record { id: *id, data, expiry_date: row.expires_at.to_datetime() }))
     }
 
