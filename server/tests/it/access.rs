@@ -12,17 +12,9 @@ use tokio::time::{Duration, timeout};
 use crate::support::{
     actor,
     members::Members,
-    panel::{TestPanel, config, empty_namespace, known, signed_in_to, test_cluster},
+    panel::{TestPanel, empty_namespace, known, signed_in, signed_in_to},
     people::somebody,
-    postgres::TestDatabase,
 };
-
-async fn panel() -> (TestPanel, TestDatabase) {
-    let database = TestDatabase::new().await;
-    let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    panel.sign_in().await;
-    (panel, database)
-}
 
 async fn audited(panel: &TestPanel, actor: &str) -> Vec<(AuditAction, AuditResult)> {
     let query = AuditQuery { actor: actor.into(), ..AuditQuery::default() };
@@ -32,7 +24,7 @@ async fn audited(panel: &TestPanel, actor: &str) -> Vec<(AuditAction, AuditResul
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_may_not_be_seen_is_neither_listed_nor_counted() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in().await;
     let shared = Members::shared().await;
     known(&panel).await;
     let mei = somebody(&panel, "mei", "viewer", &format!("test/{}", shared.namespace)).await;
@@ -51,7 +43,7 @@ async fn what_may_not_be_seen_is_neither_listed_nor_counted() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_change_of_binding_acts_on_an_open_stream_within_a_second() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in().await;
     let shared = Members::shared().await;
     let scope = format!("test/{}", shared.namespace);
     known(&panel).await;
@@ -128,7 +120,7 @@ async fn the_last_administrator_stays() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_administrator_of_a_part_binds_roles_there_and_nowhere_else() {
-    let (panel, _database) = panel().await;
+    let (panel, _database) = signed_in().await;
     let jonas = somebody(&panel, "jonas", "admin", "test/orders").await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     let bind = format!("/access/accounts/{}/bind", mei.id.0);

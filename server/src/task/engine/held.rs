@@ -7,7 +7,6 @@ use app::model::{
     member::Srvr,
     operation::{Check, Condition, Held, OperationState, Trouble},
 };
-use tokio::time::sleep;
 use tracing::warn;
 
 use super::{
@@ -58,10 +57,7 @@ pub(super) async fn recall(run: &mut Run<'_>) -> Result<(), Halt> {
             }
             Err(error) => warn!(operation.id = %run.id, %error, "could not read the last stop of `{}`", run.name),
         }
-        if run.stop.is_cancelled() {
-            return Err(Halt::Stopping);
-        }
-        sleep(RETRY).await;
+        run.sleep(RETRY).await?;
     };
     run.save().await.map(drop)
 }
