@@ -1,4 +1,4 @@
-//! A plain ensemble in a namespace of its own, as somebody without this panel would have made it. It is removed when dropped.
+//! A plain StatefulSet that Menagerie didn't create, in a namespace of its own. It is removed when dropped.
 
 use app::model::EnsembleName;
 use k8s_openapi::api::{

@@ -29,7 +29,7 @@ impl Records {
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let damaged = || io::Error::other("it is damaged");
         let Some(content) = &mut self.content else { return if self.unpacked.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };
-        // What the last call left is the start of a line.
+        // The buffer holds at most an unfinished line, which needs no second scan.
         let unfinished = self.unpacked.get_ref().len();
         let enough = unfinished + PIECE;
         while self.unpacked.get_ref().len() < enough {
