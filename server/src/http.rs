@@ -9,6 +9,7 @@ mod download;
 pub mod events;
 pub mod forms;
 pub mod guard;
+mod handler;
 pub mod health;
 pub mod language;
 pub mod limits;
@@ -32,12 +33,12 @@ use axum::{
     Router,
     extract::{DefaultBodyLimit, connect_info::IntoMakeServiceWithConnectInfo},
     middleware::{from_fn, from_fn_with_state},
-    routing::{get, post},
 };
 use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
 
 pub use state::AppState;
 
+use self::handler::{get, post};
 use crate::service::package::UPLOAD;
 
 /// No form of this panel is larger, but for one.

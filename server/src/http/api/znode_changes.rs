@@ -152,7 +152,7 @@ pub(super) async fn copy(
 /// Gives a znode another path, with everything below it. In one transaction as long as it fits into one.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(Address, Mode),
     request_body = CopyZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, what would be moved.")))]
-pub(super) async fn r#move(
+pub(super) async fn move_subtree(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Named(address): Named<Address>,
