@@ -1,9 +1,4 @@
 use super::*;
-#[cfg(feature = "ssr")]
-use crate::model::{
-    page::{CompareQuery, FindQuery, UsageQuery},
-    znode_change::ZnodeDeed,
-};
 
 fn name() -> EnsembleName {
     EnsembleName::new("alpha eu", "orders", "zk-orders")
@@ -65,80 +60,6 @@ fn the_page_that_a_refusal_leads_back_to_has_the_status_of_the_refusal() {
         assert_eq!(returned.status(), Some(refusal.status()), "{address}");
     }
     assert_eq!(Returned::default().status(), None);
-}
-
-/// The router's own list, as the server mounts it.
-#[cfg(feature = "ssr")]
-#[test]
-#[expect(clippy::disallowed_methods, reason = "no page is drawn in these tests")]
-fn every_address_leads_to_a_page_of_the_router() {
-    let id = OperationId("01".into());
-    let pages: Vec<String> = leptos_axum::generate_route_list(crate::App).iter().map(|route| route.path().to_owned()).collect();
-    let addresses = [
-        fleet(&FleetQuery::default()),
-        ensemble(&name()),
-        znodes(&name(), &ZnodeQuery::default()),
-        znode_change(&name(), ZnodeDeed::Write, "/a"),
-        find_znodes(&name(), &FindQuery::default()),
-        clients(&name()),
-        compare_znodes(&name(), &CompareQuery::default()),
-        znode_usage(&name(), &UsageQuery::default()),
-        backups(&name()),
-        timeline(&name(), &Default::default()),
-        logs(&name(), &Default::default()),
-        import_znodes(&name()),
-        manifest(&name(), &Default::default()),
-        objects(),
-        findings(),
-        alerts("alpha"),
-        alert_rules(&Default::default()),
-        receivers(),
-        what_if(&Default::default()),
-        status_links(&name(), &Default::default()),
-        status("secret"),
-        save_view(&FleetQuery::default()),
-        search(),
-        object(&name(), ObjectDeed::Remove),
-        packages(),
-        publish("alpha eu"),
-        package("alpha eu", "zookeeper-1.3.1-1.0.0", crate::model::package::PackageDeed::Remove),
-        package_update(&name()),
-        new_operator(&crate::model::package::operator::OperatorForm { cluster: "alpha eu".into(), ..Default::default() }),
-        operator("alpha eu", "orders", "zk-operator", crate::model::package::operator::OperatorDeed::Remove),
-        restart(&name()),
-        scale(&name(), "5"),
-        upgrade(&name(), "3.9.4"),
-        delete(&name(), true),
-        stop(&name()),
-        start(&name()),
-        repair(&name()),
-        replace(&name(), None),
-        configure(&name()),
-        pod_template(&name()),
-        create(&CreateForm::default()),
-        operations(&OperationQuery::default()),
-        operation(&id),
-        audit(&AuditQuery::default()),
-        people(&Default::default()),
-        why(crate::model::Verb::Scale, "alpha"),
-        tokens(),
-        sessions(),
-        company(&Default::default()),
-        credentials(&Default::default()),
-        login(""),
-    ];
-    for address in &addresses {
-        let path = address.to_string();
-        let path = path.split('?').next().unwrap_or_default();
-        assert!(pages.iter().any(|page| matches(page, path)), "{path} is not among {pages:?}");
-    }
-    assert_eq!(pages.len(), addresses.len(), "{pages:?}");
-}
-
-#[cfg(feature = "ssr")]
-fn matches(pattern: &str, path: &str) -> bool {
-    let (pattern, path): (Vec<_>, Vec<_>) = (pattern.split('/').collect(), path.split('/').collect());
-    pattern.len() == path.len() && pattern.iter().zip(&path).all(|(want, got)| want.starts_with('{') || want == got)
 }
 
 #[test]

@@ -37,6 +37,7 @@ mod notes;
 mod notify;
 mod package_access;
 mod page_files;
+mod page_routes;
 mod released;
 mod rest;
 mod rest_access;

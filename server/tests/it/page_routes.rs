@@ -1,0 +1,95 @@
+//! The links of `app::routes` match the pages that the server mounts.
+//!
+//! Not a unit test of `app`, which would then have to compile every page a second time.
+
+use app::{
+    model::{
+        EnsembleName, OperationId, Verb,
+        audit::AuditQuery,
+        create::CreateForm,
+        fleet::FleetQuery,
+        object_deed::ObjectDeed,
+        package::{
+            PackageDeed,
+            operator::{OperatorDeed, OperatorForm},
+        },
+        page::{CompareQuery, FindQuery, OperationQuery, UsageQuery},
+        znode::ZnodeQuery,
+        znode_change::ZnodeDeed,
+    },
+    routes::*,
+};
+
+fn name() -> EnsembleName {
+    EnsembleName::new("alpha eu", "orders", "zk-orders")
+}
+
+#[test]
+fn every_address_leads_to_a_page_of_the_router() {
+    let id = OperationId("01".into());
+    let pages: Vec<_> = server::http::ui::addresses().iter().map(|route| route.path()).collect();
+    let addresses = [
+        fleet(&FleetQuery::default()),
+        ensemble(&name()),
+        znodes(&name(), &ZnodeQuery::default()),
+        znode_change(&name(), ZnodeDeed::Write, "/a"),
+        find_znodes(&name(), &FindQuery::default()),
+        clients(&name()),
+        compare_znodes(&name(), &CompareQuery::default()),
+        znode_usage(&name(), &UsageQuery::default()),
+        backups(&name()),
+        timeline(&name(), &Default::default()),
+        logs(&name(), &Default::default()),
+        import_znodes(&name()),
+        manifest(&name(), &Default::default()),
+        objects(),
+        findings(),
+        alerts("alpha"),
+        alert_rules(&Default::default()),
+        receivers(),
+        what_if(&Default::default()),
+        status_links(&name(), &Default::default()),
+        status("secret"),
+        save_view(&FleetQuery::default()),
+        search(),
+        object(&name(), ObjectDeed::Remove),
+        packages(),
+        publish("alpha eu"),
+        package("alpha eu", "zookeeper-1.3.1-1.0.0", PackageDeed::Remove),
+        package_update(&name()),
+        new_operator(&OperatorForm { cluster: "alpha eu".into(), ..Default::default() }),
+        operator("alpha eu", "orders", "zk-operator", OperatorDeed::Remove),
+        restart(&name()),
+        scale(&name(), "5"),
+        upgrade(&name(), "3.9.4"),
+        delete(&name(), true),
+        stop(&name()),
+        start(&name()),
+        repair(&name()),
+        replace(&name(), None),
+        configure(&name()),
+        pod_template(&name()),
+        create(&CreateForm::default()),
+        operations(&OperationQuery::default()),
+        operation(&id),
+        audit(&AuditQuery::default()),
+        people(&Default::default()),
+        why(Verb::Scale, "alpha"),
+        tokens(),
+        sessions(),
+        company(&Default::default()),
+        credentials(&Default::default()),
+        login(""),
+    ];
+    for address in &addresses {
+        let path = address.to_string();
+        let path = path.split('?').next().unwrap_or_default();
+        assert!(pages.iter().any(|page| matches(page, path)), "{path} is not among {pages:?}");
+    }
+    assert_eq!(pages.len(), addresses.len(), "{pages:?}");
+}
+
+fn matches(pattern: &str, path: &str) -> bool {
+    let (pattern, path): (Vec<_>, Vec<_>) = (pattern.split('/').collect(), path.split('/').collect());
+    pattern.len() == path.len() && pattern.iter().zip(&path).all(|(want, got)| want.starts_with('{') || want == got)
+}
