@@ -15,7 +15,6 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 
-pub use ask::run;
 pub use change::{Change, Configure, Confirm, Delete, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade};
 pub use create::Create;
 pub use exit::Failure;

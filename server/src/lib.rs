@@ -55,7 +55,7 @@ pub struct Panel {
 }
 
 /// Builds the panel and starts its loops. Waits for nobody: neither Postgres nor any cluster has to answer.
-pub async fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Panel> {
+pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Panel> {
     let clock = Clock;
     let store = Store::connect_lazy(&config.database_url)
         .map_err(|error| Error::internal("could not understand configuration key `database_url`").because(error))?;

@@ -36,24 +36,26 @@ pub struct Local {
     no_browser: bool,
 }
 
-/// Runs until it is told to stop.
-pub async fn run(local: &Local) -> ExitCode {
-    report(start(local).await)
-}
+impl Local {
+    /// Runs until it is told to stop.
+    pub async fn run(&self) -> ExitCode {
+        report(start(self).await)
+    }
 
-/// Runs as the server of `cargo leptos`, with its files and address.
-///
-/// Its data is in `.local/leptos` of the checkout, so that a development build never migrates the data of `menagerie local`.
-pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
-    let clusters = cluster::of_kubeconfigs().unwrap_or_else(|why| {
-        eprintln!("menagerie: {why}");
-        Vec::new()
-    });
-    let configure = |database_url, clusters| Config {
-        site_root: Some(leptos.site_root),
-        ..Config::for_one_person(leptos.listen, database_url, clusters)
-    };
-    report(async { serve_from(Folder::at(Path::new(".local/leptos"))?, Purpose::Development, clusters, configure, false).await }.await)
+    /// Runs as the server of `cargo leptos`, with its files and address.
+    ///
+    /// Its data is in `.local/leptos` of the checkout, so that a development build never migrates the data of `menagerie local`.
+    pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
+        let clusters = cluster::of_kubeconfigs().unwrap_or_else(|why| {
+            eprintln!("menagerie: {why}");
+            Vec::new()
+        });
+        let configure = |database_url, clusters| Config {
+            site_root: Some(leptos.site_root),
+            ..Config::for_one_person(leptos.listen, database_url, clusters)
+        };
+        report(async { serve_from(Folder::at(Path::new(".local/leptos"))?, Purpose::Development, clusters, configure, false).await }.await)
+    }
 }
 
 fn report(result: Result<ExitCode, String>) -> ExitCode {

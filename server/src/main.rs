@@ -6,8 +6,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 use server::{
     command,
     config::{CargoLeptos, Config, ConfigError},
-    local::{self, Local},
-    maintain::{self, Maintain},
+    local::Local,
+    maintain::Maintain,
 };
 
 #[global_allocator]
@@ -57,7 +57,7 @@ enum Command {
 async fn main() -> ExitCode {
     // `cargo leptos watch` starts the program without arguments.
     if let Some(leptos) = CargoLeptos::from_environment().filter(|_| std::env::args_os().len() == 1) {
-        return local::run_for_cargo_leptos(leptos).await;
+        return Local::run_for_cargo_leptos(leptos).await;
     }
     let cli = Cli::parse();
     match &cli.command {
@@ -65,15 +65,15 @@ async fn main() -> ExitCode {
             Ok(config) => server::serve::run(config).await,
             Err(code) => code,
         },
-        Command::Local(args) => local::run(args).await,
+        Command::Local(args) => args.run().await,
         Command::Maintain(deed) => {
             let load = if deed.needs_clusters() { |file| Config::load(file, None) } else { Config::load_for_database };
             match configured(load(cli.config.as_deref())) {
-                Ok(config) => maintain::run(&config, deed).await,
+                Ok(config) => deed.run(&config).await,
                 Err(code) => code,
             }
         }
-        Command::Ask(ask) => match command::run(&cli.panel, ask).await {
+        Command::Ask(ask) => match ask.run(&cli.panel).await {
             Ok(()) | Err(command::Failure::Unread) => ExitCode::SUCCESS,
             Err(failure) => {
                 eprintln!("menagerie: {failure}");

@@ -80,23 +80,23 @@ impl Maintain {
     pub const fn needs_clusters(&self) -> bool {
         matches!(self, Self::Check)
     }
-}
 
-/// Does it, and says what came of it.
-pub async fn run(config: &Config, deed: &Maintain) -> ExitCode {
-    let report = match (Store::connect_lazy(&config.database_url), deed) {
-        (Err(error), _) => Report::failed(error),
-        (Ok(store), Maintain::Check) => check::all(config, &store).await,
-        (Ok(store), Maintain::Migrate) => answered(schema::migrate(&store).await),
-        (Ok(store), Maintain::Token(Token::Create(new))) => token::create(&store, new).await.unwrap_or_else(Report::failed),
-        (Ok(store), Maintain::Audit(Audit::Verify)) => audit::check(&store).await,
-    };
-    match report.code {
-        0 => println!("{}", report.text),
-        1 if matches!(deed, Maintain::Check) => println!("{}", report.text),
-        _ => eprintln!("menagerie: {}", report.text),
+    /// Runs the command and prints its result.
+    pub async fn run(&self, config: &Config) -> ExitCode {
+        let report = match (Store::connect_lazy(&config.database_url), self) {
+            (Err(error), _) => Report::failed(error),
+            (Ok(store), Self::Check) => check::all(config, &store).await,
+            (Ok(store), Self::Migrate) => answered(schema::migrate(&store).await),
+            (Ok(store), Self::Token(Token::Create(new))) => token::create(&store, new).await.unwrap_or_else(Report::failed),
+            (Ok(store), Self::Audit(Audit::Verify)) => audit::check(&store).await,
+        };
+        match report.code {
+            0 => println!("{}", report.text),
+            1 if matches!(self, Self::Check) => println!("{}", report.text),
+            _ => eprintln!("menagerie: {}", report.text),
+        }
+        ExitCode::from(report.code)
     }
-    ExitCode::from(report.code)
 }
 
 fn answered(answer: Result<String>) -> Report {

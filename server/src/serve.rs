@@ -20,12 +20,12 @@ use crate::{
 const DRAIN: Duration = Duration::from_secs(10);
 
 /// Serves until told to stop.
-pub async fn run(config: Config) -> ExitCode {
-    run_and(config, async |_, _| ()).await
+pub fn run(config: Config) -> impl Future<Output = ExitCode> {
+    run_and(config, async |_, _| ())
 }
 
 /// The same, with something to do once it listens.
-pub async fn run_and<F: Future<Output = ()> + Send + 'static>(
+pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     config: Config,
     opened: impl FnOnce(Arc<Services>, SocketAddr) -> F,
 ) -> ExitCode {
@@ -38,7 +38,7 @@ pub async fn run_and<F: Future<Output = ()> + Send + 'static>(
     let stop = CancellationToken::new();
     let tasks = TaskTracker::new();
     let stalled = Duration::from_secs(config.limits.stalled_s.into());
-    let panel = match crate::build(config, &tasks, &stop).await {
+    let panel = match crate::build(config, &tasks, &stop) {
         Ok(panel) => panel,
         Err(error) => {
             error!("{}", error.chain());

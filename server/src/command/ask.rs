@@ -9,8 +9,14 @@ use super::{
     wait::wait, watch, znode,
 };
 
-/// Does what was asked, and prints it.
-pub async fn run(panel: &Panel, ask: &Ask) -> Result<(), Failure> {
+impl Ask {
+    /// Sends the command's requests to the server and prints the result.
+    pub async fn run(&self, panel: &Panel) -> Result<(), Failure> {
+        run(panel, self).await
+    }
+}
+
+async fn run(panel: &Panel, ask: &Ask) -> Result<(), Failure> {
     let (remote, out) = (Remote::new(panel)?, panel.output);
     match ask {
         Ask::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
-pub use ask::{operator, package};
+pub(crate) use ask::{operator, package};
 
 /// Packages of OpenSaola.
 #[derive(Subcommand, Debug)]

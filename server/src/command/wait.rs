@@ -39,7 +39,7 @@ fn next(state: &str, paused_for: Duration) -> Next {
 }
 
 /// Asks until the operation has ended, or nothing more can be expected.
-pub async fn wait(remote: &Remote, out: Output, id: &str) -> Result<(), Failure> {
+pub(crate) async fn wait(remote: &Remote, out: Output, id: &str) -> Result<(), Failure> {
     let (began, mut paused) = (Instant::now(), None::<Instant>);
     loop {
         let answer = remote.patiently(async || remote.get(&["operations", id], &[]).await).await?;

@@ -18,7 +18,7 @@ struct Event {
 }
 
 /// Every change of an ensemble.
-pub async fn ensembles(remote: &Remote, out: Output) -> Result<(), Failure> {
+pub(crate) async fn ensembles(remote: &Remote, out: Output) -> Result<(), Failure> {
     let mut last = None;
     loop {
         let mut lines = remote.patiently(async || remote.stream(&["events", "ensembles"], last.as_deref()).await).await?;

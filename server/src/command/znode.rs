@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
-pub use ask::run;
+pub(crate) use ask::run;
 
 /// Znodes.
 #[derive(Subcommand, Debug)]

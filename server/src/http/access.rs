@@ -19,7 +19,7 @@ use axum::{
 };
 use serde::{Deserialize, de::DeserializeOwned};
 
-pub use own::{change_password, create_token, end_session, revoke_token};
+pub(crate) use own::{change_password, create_token, end_session, revoke_token};
 
 use super::{AppState, problem, ui};
 use crate::{
@@ -38,7 +38,7 @@ struct AddForm {
 }
 
 /// Adds an account, or gives one a new password.
-pub async fn add_account(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
+pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
     let (parts, form) = match read::<AddForm>(request, &cx).await {
         Ok(read) => read,
         Err(answer) => return answer,
@@ -74,7 +74,7 @@ pub struct BindForm {
 }
 
 /// Binds a role.
-pub async fn bind(
+pub(crate) async fn bind(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(id): Path<String>,
@@ -89,7 +89,7 @@ pub async fn bind(
 }
 
 /// Takes a binding away.
-pub async fn unbind(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn unbind(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     match services.unbind_role(&cx, &BindingId(id)).await {
         Ok(account) => lead(Ok(()), &cx, &person(&account)),
         Err(error) => lead(Err(error), &cx, &routes::people(&PeopleQuery::default())),
@@ -97,12 +97,12 @@ pub async fn unbind(State(services): State<Arc<Services>>, Extension(cx): Extens
 }
 
 /// Disables an account.
-pub async fn disable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
+pub(crate) async fn disable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
     set_disabled(services, cx, id, true).await
 }
 
 /// Enables a disabled account.
-pub async fn enable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
+pub(crate) async fn enable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Path<String>) -> Response {
     set_disabled(services, cx, id, false).await
 }
 

@@ -43,7 +43,7 @@ mod znode_records;
 mod znode_usage;
 mod znodes;
 
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use axum::{
     Extension, Router,
@@ -207,7 +207,9 @@ pub fn router(state: &AppState) -> Router<AppState> {
 /// The document and the page to read it, for everybody: it says nothing of any ensemble.
 pub fn reader() -> Router<AppState> {
     // Built once, at the first request: anyone may fetch it without a limit.
-    static JSON: LazyLock<Vec<u8>> = LazyLock::new(|| serde_json::to_vec(&document()).unwrap_or_default());
-    let read = async || ([(header::CONTENT_TYPE, "application/json")], JSON.as_slice());
+    // Not a `LazyLock`: rustc compiles whatever a static refers to, so the unit tests would compile every handler.
+    static JSON: OnceLock<Vec<u8>> = OnceLock::new();
+    let json = || JSON.get_or_init(|| serde_json::to_vec(&document()).unwrap_or_default()).as_slice();
+    let read = async move || ([(header::CONTENT_TYPE, "application/json")], json());
     Router::new().route("/api/v1/openapi.json", get(read)).merge(document::viewer())
 }

@@ -43,7 +43,11 @@ pub struct Wish {
 }
 
 /// Sends somebody there.
-pub async fn begin(State(accounts): State<Arc<Accounts>>, Extension(visitor): Extension<Visitor>, Query(wish): Query<Wish>) -> Response {
+pub(crate) async fn begin(
+    State(accounts): State<Arc<Accounts>>,
+    Extension(visitor): Extension<Visitor>,
+    Query(wish): Query<Wish>,
+) -> Response {
     let next = local(&wish.next);
     match accounts.begin_company(next).await {
         Ok((address, kept)) => keeping(&accounts, &kept, &address),
@@ -52,7 +56,7 @@ pub async fn begin(State(accounts): State<Arc<Accounts>>, Extension(visitor): Ex
 }
 
 /// Signs in whoever comes back.
-pub async fn back(
+pub(crate) async fn back(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
     session: Session,
@@ -75,7 +79,7 @@ async fn enter(accounts: &Accounts, visitor: &Visitor, session: &Session, brough
 }
 
 /// Ends the session there, after the one here has ended.
-pub async fn leave(State(accounts): State<Arc<Accounts>>, headers: HeaderMap) -> Response {
+pub(crate) async fn leave(State(accounts): State<Arc<Accounts>>, headers: HeaderMap) -> Response {
     let there = match accounts.company() {
         Some(company) => company.leave(brought(&headers)).await,
         None => None,
@@ -105,7 +109,7 @@ fn refused(error: Error, visitor: &Visitor, next: &str) -> Response {
 }
 
 /// Adds a rule for a group.
-pub async fn add_rule(
+pub(crate) async fn add_rule(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Form(form): Form<GroupRuleForm>,
@@ -122,7 +126,7 @@ pub async fn add_rule(
 }
 
 /// Puts a rule into force or out of it, or takes it away.
-pub async fn change_rule(
+pub(crate) async fn change_rule(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((id, change)): Path<(String, String)>,

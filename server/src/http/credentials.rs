@@ -29,7 +29,7 @@ pub struct AddForm {
 }
 
 /// Adds one.
-pub async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<AddForm>) -> Response {
+pub(crate) async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<AddForm>) -> Response {
     let added = async {
         services.check_typed_scope(&cx, &form.credential.scope)?;
         services.add_credential(&cx, &form.credential, &form.secrets).await
@@ -41,7 +41,7 @@ pub async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension
 }
 
 /// Removes one.
-pub async fn remove(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn remove(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     lead(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
 
@@ -53,7 +53,7 @@ pub struct Confirmation {
 }
 
 /// Confirms one for a new ensemble.
-pub async fn confirm(
+pub(crate) async fn confirm(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(id): Path<String>,

@@ -27,12 +27,12 @@ use znode::ZnodeFeed;
 pub(super) const AT_ONCE: [(HeaderName, &str); 1] = [(HeaderName::from_static("x-accel-buffering"), "no")];
 
 /// What surrounds every page, and nothing else.
-pub async fn panel(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Response {
+pub(crate) async fn panel(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Response {
     feed::stream(services, cx, PanelFeed)
 }
 
 /// The fleet page as asked for.
-pub async fn fleet(
+pub(crate) async fn fleet(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Query(query): Query<FleetQuery>,
@@ -41,7 +41,7 @@ pub async fn fleet(
 }
 
 /// One ensemble. One that is not there yet is waited for: a panel that has just started knows none.
-pub async fn ensemble(
+pub(crate) async fn ensemble(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
@@ -54,7 +54,7 @@ pub async fn ensemble(
 }
 
 /// The znode on a page.
-pub async fn znode(
+pub(crate) async fn znode(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
@@ -71,7 +71,7 @@ pub async fn znode(
 }
 
 /// One page of operations.
-pub async fn operations(
+pub(crate) async fn operations(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Query(query): Query<OperationQuery>,
@@ -80,7 +80,11 @@ pub async fn operations(
 }
 
 /// One operation. While Postgres does not answer, what is on the page stays.
-pub async fn operation(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn operation(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+) -> Response {
     let id = OperationId(id);
     match services.get_operation(&cx, &id).await {
         Err(error) if error.kind.status() == 404 => problem::problem(&problem::log(error, &cx.request_id)),

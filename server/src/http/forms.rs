@@ -30,13 +30,14 @@ use axum::{
 };
 use serde::Deserialize;
 
-pub use self::backups::{back_up, restore_backup, take_snapshot};
-pub use self::notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view};
-pub use self::objects::object;
-pub use self::pods::pod_template;
-pub use self::stop::{delete, replace, start, stop};
-pub use self::znode_import::import_znodes;
-pub use self::znodes::{Attempt, carry_znodes, change_znode, undo_znode_change};
+pub(crate) use self::backups::{back_up, restore_backup, take_snapshot};
+pub(crate) use self::notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view};
+pub(crate) use self::objects::object;
+pub(crate) use self::pods::pod_template;
+pub(crate) use self::stop::{delete, replace, start, stop};
+pub(crate) use self::znode_import::import_znodes;
+pub use self::znodes::Attempt;
+pub(crate) use self::znodes::{carry_znodes, change_znode, undo_znode_change};
 use super::problem::{self, problem};
 use crate::{context::OpContext, error::Result, service::Services};
 
@@ -65,7 +66,7 @@ pub struct Confirm {
 }
 
 /// Confirms a restart.
-pub async fn restart(
+pub(crate) async fn restart(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -78,7 +79,7 @@ pub async fn restart(
 }
 
 /// Confirms a repair.
-pub async fn repair(
+pub(crate) async fn repair(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -98,7 +99,7 @@ pub struct ConfirmScale {
 }
 
 /// Confirms a change of size.
-pub async fn scale(
+pub(crate) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -123,7 +124,7 @@ pub struct ConfirmUpgrade {
 }
 
 /// Confirms a change of version.
-pub async fn upgrade(
+pub(crate) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -135,7 +136,7 @@ pub async fn upgrade(
 }
 
 /// Confirms other settings: the whole form, and the confirmation.
-pub async fn configure(
+pub(crate) async fn configure(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -160,7 +161,7 @@ pub struct ConfirmCreate {
 }
 
 /// Confirms a new ensemble.
-pub async fn create(
+pub(crate) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Form(ConfirmCreate { form, confirm, first }): Form<ConfirmCreate>,
@@ -172,7 +173,7 @@ pub async fn create(
 }
 
 /// Asks a running operation to pause, go on or end.
-pub async fn wish(
+pub(crate) async fn wish(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((id, wish)): Path<(String, String)>,

@@ -18,7 +18,7 @@ use super::{problem::problem, session::BadToken};
 use crate::{context::OpContext, service::account::Accounts};
 
 /// Lets only signed-in people through. As long as nobody is known, nobody is refused for being unknown.
-pub async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
+pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
     if let Some(cx) = request.extensions().get::<OpContext>().cloned() {
         let mut response = next.run(request).await;
         response.extensions_mut().insert(cx);
@@ -45,7 +45,7 @@ fn is_program(path: &str) -> bool {
 const ANSWERED: Duration = Duration::from_secs(60);
 
 /// Ends a question whose answer does not begin in time. Whoever waits learns it, and the log names the address.
-pub async fn in_time(request: Request, next: Next) -> Response {
+pub(crate) async fn in_time(request: Request, next: Next) -> Response {
     if *request.method() == Method::GET { within(ANSWERED, request, next).await } else { next.run(request).await }
 }
 
@@ -61,7 +61,7 @@ async fn within(limit: Duration, request: Request, next: Next) -> Response {
 const READ_AWAY: Duration = Duration::from_secs(2);
 
 /// Refuses a body that says it is longer than any of ours, before anything is made of it. One that does not say is cut off while it is read.
-pub async fn not_too_large(request: Request, next: Next) -> Response {
+pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     if length.is_none_or(|length| length <= super::body_limit(request.uri().path())) {
         return next.run(request).await;
@@ -73,7 +73,7 @@ pub async fn not_too_large(request: Request, next: Next) -> Response {
 
 /// Refuses requests from foreign pages that would change something. `SameSite=Lax` keeps the cookie from most of them already; this keeps
 /// sign-in and old browsers safe too. `own` is the origin by which people know the panel: a proxy may not pass on the host that they asked for.
-pub async fn same_origin(State(own): State<Arc<str>>, request: Request, next: Next) -> Response {
+pub(crate) async fn same_origin(State(own): State<Arc<str>>, request: Request, next: Next) -> Response {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
     if is_read || is_program_with_token(&request) || comes_from_here(&own, &request) {
         next.run(request).await

@@ -8,12 +8,12 @@ use axum::{extract::State, http::StatusCode};
 use crate::service::Services;
 
 /// The process answers.
-pub async fn healthz() -> &'static str {
+pub(crate) async fn healthz() -> &'static str {
     "ok\n"
 }
 
 /// Pages tell the truth, to whom it belongs. Postgres is not asked again: without it the panel still reads.
-pub async fn readyz(State(services): State<Arc<Services>>) -> (StatusCode, &'static str) {
+pub(crate) async fn readyz(State(services): State<Arc<Services>>) -> (StatusCode, &'static str) {
     let missing = match (services.accounts.are_known(), services.knows_every_cluster()) {
         (true, true) => return (StatusCode::OK, "ok\n"),
         (false, _) => "reading accounts\n",

@@ -31,7 +31,7 @@ pub struct Choice {
 }
 
 /// Remembers a language, and leads back to the page that the switch stands on. What is no language changes nothing.
-pub async fn choose(headers: HeaderMap, Form(choice): Form<Choice>) -> Response {
+pub(crate) async fn choose(headers: HeaderMap, Form(choice): Form<Choice>) -> Response {
     let mut response = Redirect::to(&back(&headers)).into_response();
     if let Some(language) = Language::from_tag(&choice.to) {
         let cookie = format!("{COOKIE}={}; path=/; max-age={REMEMBERED_S}; samesite=lax", language.tag());

@@ -64,7 +64,7 @@ impl Counted {
 }
 
 /// Answers 429 to whoever is too fast, and tells everybody how much is left.
-pub async fn within(State(Limits(limits)): State<Limits>, request: Request, next: Next) -> Response {
+pub(crate) async fn within(State(Limits(limits)): State<Limits>, request: Request, next: Next) -> Response {
     limits.forget_the_rested();
     let (mut response, remaining) = match limits.limiter.check_key(&key(&request)) {
         Ok(snapshot) => (next.run(request).await, snapshot.remaining_burst_capacity()),

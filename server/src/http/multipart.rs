@@ -17,11 +17,11 @@ pub struct Part {
 }
 
 /// The fields of a form with their names, in their order.
-pub async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
+pub(crate) async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
     Ok(parts(request).await?.into_iter().map(|part| (part.name, part.bytes)).collect())
 }
 
-pub async fn parts(request: Request) -> Result<Vec<Part>> {
+pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
     let broken = |error: MultipartError| refused(error.status().as_u16()).because(error);
     let mut form = Multipart::from_request(request, &()).await.map_err(|error| refused(error.status().as_u16()).because(error))?;
     let mut fields = Vec::new();

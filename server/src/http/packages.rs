@@ -25,8 +25,8 @@ use axum::{
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde::Deserialize;
 
-pub use operator::{change as change_operator, create as create_operator};
-pub use update::update;
+pub(crate) use operator::{change as change_operator, create as create_operator};
+pub(crate) use update::update;
 
 use self::upload::{Upload, read};
 use super::{
@@ -44,7 +44,7 @@ use crate::{
 };
 
 /// Checks an archive, or publishes one that was checked.
-pub async fn publish(
+pub(crate) async fn publish(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
     Path(cluster): Path<String>,
@@ -91,7 +91,7 @@ pub struct Confirm {
 }
 
 /// Changes a package.
-pub async fn change(
+pub(crate) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, package, deed)): Path<(String, String, String)>,

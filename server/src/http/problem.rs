@@ -90,7 +90,7 @@ impl IntoResponse for Refusal {
 }
 
 /// Turns refusals into problems, logged under the request's id.
-pub async fn told(request: Request, next: Next) -> Response {
+pub(crate) async fn told(request: Request, next: Next) -> Response {
     let request_id = request.extensions().get::<OpContext>().map(|cx| cx.request_id.clone()).unwrap_or_default();
     let mut response = next.run(request).await;
     let refusal = response.extensions_mut().remove::<Arc<Mutex<Option<Error>>>>();

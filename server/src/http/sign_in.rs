@@ -73,7 +73,7 @@ fn is_insecure(headers: &HeaderMap) -> bool {
 }
 
 /// Signs in by an address that is good once. A browser that looks ahead would use it up, so it is only ever given to one that opens it.
-pub async fn enter(
+pub(crate) async fn enter(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
     session: Session,

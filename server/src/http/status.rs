@@ -29,7 +29,7 @@ struct Link {
 }
 
 /// The page, for anybody who has its link.
-pub async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
+pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
     let Link { key } = routes::read(request.uri().query().unwrap_or_default());
     let page = state.services.open_status(&key).await.map_err(|error| problem::log(error, &id));
     let status = page.as_ref().err().and_then(|error| StatusCode::from_u16(error.status()).ok());
@@ -39,7 +39,7 @@ pub async fn page(State(state): State<AppState>, Extension(RequestId(id)): Exten
 }
 
 /// Makes a link, and answers with the page that shows it.
-pub async fn create_link(
+pub(crate) async fn create_link(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
@@ -56,7 +56,7 @@ pub async fn create_link(
 }
 
 /// Ends one.
-pub async fn revoke_link(
+pub(crate) async fn revoke_link(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,

@@ -28,7 +28,7 @@ const NO_ROUTE: &str = "(none)";
 const HEALTH: [&str; 2] = ["/healthz", "/readyz"];
 
 /// Gives the request an id, sets the headers that every answer has, and logs and counts the request once.
-pub async fn request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
+pub(crate) async fn request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
     let id = Uuid::now_v7().simple().to_string();
     let (method, path) = (request.method().clone(), request.uri().path().to_owned());
     let value = HeaderValue::from_str(&id).unwrap_or_else(|_| HeaderValue::from_static(""));

@@ -3,7 +3,7 @@
 mod drawing;
 mod signed;
 
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, OnceLock};
 
 use app::{
     App, Company,
@@ -48,11 +48,11 @@ fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
 /// would wait for its data for ever.
 #[expect(clippy::disallowed_methods, reason = "this is the one place")]
 pub fn addresses() -> &'static [AxumRouteListing] {
-    static ADDRESSES: LazyLock<Vec<AxumRouteListing>> = LazyLock::new(|| {
+    static ADDRESSES: OnceLock<Vec<AxumRouteListing>> = OnceLock::new();
+    ADDRESSES.get_or_init(|| {
         drawing::by_one_task();
         generate_route_list(App)
-    });
-    &ADDRESSES
+    })
 }
 
 fn handle(state: &AppState, request: &Request) -> BackendHandle {
@@ -67,7 +67,7 @@ fn handle(state: &AppState, request: &Request) -> BackendHandle {
 }
 
 /// A page as the answer to a request.
-pub async fn render(State(state): State<AppState>, request: Request) -> Response {
+pub(crate) async fn render(State(state): State<AppState>, request: Request) -> Response {
     let backend = handle(&state, &request);
     let language = language::of(request.headers());
     let company = Company(state.services.accounts.company().map(|company| company.config().name.clone()));
@@ -81,7 +81,7 @@ pub async fn render(State(state): State<AppState>, request: Request) -> Response
 }
 
 /// A page without scripts and without a person, of what its door has read.
-pub async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) -> Response {
+pub(crate) async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) -> Response {
     let language = language::of(request.headers());
     let surroundings = move || {
         provide_context(read.clone());
@@ -96,7 +96,7 @@ async fn server_function(State(state): State<AppState>, request: Request<Body>) 
 }
 
 /// Unknown addresses: a page for people, a problem for programs.
-pub async fn not_found(State(state): State<AppState>, request: Request) -> Response {
+pub(crate) async fn not_found(State(state): State<AppState>, request: Request) -> Response {
     if request.method() != Method::GET || ["/ui", "/events", "/pkg", "/api"].iter().any(|p| request.uri().path().starts_with(p)) {
         return problem(&AppError::NoPage);
     }

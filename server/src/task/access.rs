@@ -19,7 +19,7 @@ const INTERVAL: Duration = Duration::from_millis(500);
 const WRITE: Duration = Duration::from_secs(10);
 
 /// Follows the book until told to stop. Without Postgres the book stays as it was.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut written = Instant::now();
     loop {
         tokio::select! {
@@ -39,7 +39,7 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
 }
 
 /// Writes refusals into the audit until told to stop.
-pub async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
+pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
     loop {
         let denial = tokio::select! {
             () = stop.cancelled() => return,

@@ -18,7 +18,7 @@ const READ_EVERY: u32 = 12;
 const SHOWN: u32 = 200;
 
 /// Writes and reads until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut written: Vec<Written> = services.clusters.iter().map(|_| Written::default()).collect();
     loop {
         for (cluster, written) in services.clusters.iter().zip(&mut written) {

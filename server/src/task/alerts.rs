@@ -46,7 +46,7 @@ struct Desk {
 }
 
 /// Works until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let (holder, desk, began) = (Uuid::now_v7(), Mutex::new(Desk::default()), Instant::now());
     if !services.config.alerts.enabled {
         return;

@@ -21,7 +21,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 const PARALLEL_BACKUPS: usize = 3;
 
 /// Makes them until told to stop. Without an archive there are none.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
         stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), make(&services)) }).await;
     }

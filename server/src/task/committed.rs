@@ -39,7 +39,7 @@ enum Read {
 }
 
 /// Reads until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut known: HashMap<EnsembleName, Read> = HashMap::new();
     loop {
         tokio::select! {
@@ -94,7 +94,7 @@ async fn keep(services: &Services, part: &EnsembleName, config: &Committed) {
 }
 
 /// Takes over what an earlier panel kept.
-pub async fn recall(services: &Services) {
+pub(crate) async fn recall(services: &Services) {
     match services.store.configurations().await {
         Ok(remembered) => services.present.remember(remembered, services.clock.now()),
         Err(error) => debug!("{}", Error::from(error).chain()),

@@ -12,7 +12,7 @@ use crate::service::Services;
 const INTERVAL: Duration = Duration::from_secs(5);
 
 /// Renews until told to stop. Without a provider there is nothing to do.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while services.accounts.company().is_some() {
         tokio::select! {
             () = stop.cancelled() => return,

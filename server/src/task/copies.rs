@@ -24,7 +24,7 @@ const AGAIN: Duration = Duration::from_secs(60);
 const NEEDS: [Permission; 1] = [Permission::of("get", "", "configmaps")];
 
 /// Looks until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     // By uid; without a moment it is not read again.
     let mut read: HashMap<String, Option<Instant>> = HashMap::new();
     loop {

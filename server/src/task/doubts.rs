@@ -20,7 +20,7 @@ const AGAIN: Duration = Duration::from_secs(60);
 const TRIES: u8 = 3;
 
 /// Asks until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut tried: HashMap<String, (u8, Instant)> = HashMap::new();
     loop {
         tokio::select! {

@@ -51,7 +51,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const AT_ONCE: usize = 32;
 
 /// Carries out operations until told to stop; then finishes the present looks and gives the leases back.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
     let mut running = JoinSet::new();
     while !stop.is_cancelled() {

@@ -27,7 +27,7 @@ const NEEDS: [Permission; 4] = [
 ];
 
 /// Looks until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut put_off: HashMap<String, Instant> = HashMap::new();
     loop {
         tokio::select! {

@@ -27,7 +27,7 @@ const AGE: Duration = Duration::from_secs(300);
 const FAREWELL: Duration = Duration::from_secs(3);
 
 /// Records until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if !services.config.history.enabled || stop.run_until_cancelled(sleep(WARM_UP)).await.is_none() {
         return;
     }

@@ -29,7 +29,7 @@ const OUT_MS: i64 = 15_000;
 const OUT_LONG_MS: i64 = 60_000;
 
 /// Reads until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     // By the pod's uid.
     let mut read: HashMap<String, Instant> = HashMap::new();
     loop {

@@ -19,7 +19,7 @@ const INTERVAL: Duration = Duration::from_secs(10);
 const AGAIN: Duration = Duration::from_secs(600);
 
 /// Tries until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut tried: HashMap<EnsembleName, Instant> = HashMap::new();
     loop {
         tokio::select! {

@@ -11,7 +11,7 @@ use crate::service::Services;
 const INTERVAL: Duration = Duration::from_secs(5);
 
 /// Reads them until told to stop. Without Postgres they stay as they were.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
         for read in [services.refresh_notes().await, services.refresh_credentials().await] {
             if let Err(error) = read {

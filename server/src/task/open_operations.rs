@@ -13,7 +13,7 @@ use crate::{error::Error, service::Services};
 const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Reads them until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
         let (open, fault) = match services.store.open_operations().await {
             Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),

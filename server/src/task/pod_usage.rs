@@ -18,7 +18,7 @@ const FIRST: Duration = Duration::from_secs(5);
 const AGAIN: Duration = Duration::from_secs(50);
 
 /// Reads until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     stop.run_until_cancelled(join_all(services.config.prometheus.iter().map(|source| follow(&services, source)))).await;
 }
 

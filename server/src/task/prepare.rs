@@ -15,7 +15,7 @@ use crate::{
 const PAUSE: Duration = Duration::from_secs(2);
 
 /// Brings the schema up to date: tries until it is done or told to stop.
-pub async fn schema(services: &Services, stop: &CancellationToken) {
+pub(crate) async fn schema(services: &Services, stop: &CancellationToken) {
     let ready = || async {
         services.store.reach().await?;
         services.store.migrate().await
@@ -32,7 +32,7 @@ pub async fn schema(services: &Services, stop: &CancellationToken) {
 }
 
 /// Makes the first administrator, where one is configured, and else says in the log how one is made. Tries until it is done or told to stop.
-pub async fn first_admin(services: &Services, stop: &CancellationToken) {
+pub(crate) async fn first_admin(services: &Services, stop: &CancellationToken) {
     match &services.config.first_admin {
         Some(first) => until_done(stop, || services.accounts.ensure_first_admin(first)).await,
         None => until_done(stop, || offer_first(services)).await,

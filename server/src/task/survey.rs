@@ -33,7 +33,7 @@ struct Asked {
 }
 
 /// Asks until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let every = Duration::from_secs(services.config.probe.survey_interval_s);
     let mut known: HashMap<String, Asked> = HashMap::new();
     while !every.is_zero() && stop.run_until_cancelled(sleep(LOOK.min(every))).await.is_some() {

@@ -12,7 +12,7 @@ use crate::service::Services;
 const INTERVAL: Duration = Duration::from_secs(60);
 
 /// Sweeps until told to stop. Without Postgres there is nothing to sweep.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

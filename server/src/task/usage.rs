@@ -15,7 +15,7 @@ const INTERVAL: Duration = Duration::from_secs(900);
 const PAUSE: Duration = Duration::from_secs(2);
 
 /// Measures until told to stop.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.config.znodes.measure_daily {
         stop.run_until_cancelled(measure(&services)).await;
     }

@@ -18,7 +18,7 @@ const FULL_PASS: Duration = Duration::from_secs(30);
 const RIPENING: Duration = Duration::from_secs(5);
 
 /// Follows one cluster until told to stop.
-pub async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
+pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
     tokio::select! {
         () = stop.cancelled() => {}
         () = cluster.watch(services.clock) => {}

@@ -106,7 +106,7 @@ async fn a_cluster_behind_a_proxy_is_reached_through_it_and_others_are_not() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_panel_that_does_not_know_anybody_yet_is_not_ready_and_refuses_nobody() {
     let stop = CancellationToken::new();
-    let panel = server::build(config("postgres:///nowhere?host=/nonexistent", vec![]), &TaskTracker::new(), &stop).await.unwrap();
+    let panel = server::build(config("postgres:///nowhere?host=/nonexistent", vec![]), &TaskTracker::new(), &stop).unwrap();
     let answered = async |path: &str| {
         let request = Request::get(path).header("authorization", "Bearer mng_somebodys").body(Body::empty()).unwrap();
         let answer = panel.router.clone().oneshot(request).await.unwrap();

@@ -122,7 +122,7 @@ impl TestPanel {
         let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
         let stalled = Duration::from_secs(config.limits.stalled_s.into());
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
-        let panel = server::build(config, &tasks, &stop).await.expect("the panel starts");
+        let panel = server::build(config, &tasks, &stop).expect("the panel starts");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let (router, stopped) = (panel.router.clone(), stop.clone());
         tokio::spawn(async move {

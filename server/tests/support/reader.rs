@@ -29,8 +29,7 @@ impl Reader {
         let mut cluster = test_cluster();
         cluster.route = route;
         let stop = CancellationToken::new();
-        let panel =
-            server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).await.unwrap();
+        let panel = server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).unwrap();
         Self { panel, _stop: stop.drop_guard() }
     }
 

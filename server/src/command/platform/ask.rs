@@ -10,7 +10,7 @@ use crate::command::{
 };
 
 /// About packages.
-pub async fn package(remote: &Remote, out: Output, ask: &Package) -> Result<(), Failure> {
+pub(crate) async fn package(remote: &Remote, out: Output, ask: &Package) -> Result<(), Failure> {
     match ask {
         Package::List { cluster } => show(out, &listed(remote, &["packages"], cluster.as_deref()).await?, table::packages),
         Package::Show { package } => show(out, &found(remote, package).await?, table::package),
@@ -40,7 +40,7 @@ pub async fn package(remote: &Remote, out: Output, ask: &Package) -> Result<(), 
 }
 
 /// About operators.
-pub async fn operator(remote: &Remote, out: Output, ask: &Operator) -> Result<(), Failure> {
+pub(crate) async fn operator(remote: &Remote, out: Output, ask: &Operator) -> Result<(), Failure> {
     match ask {
         Operator::List { cluster } => show(out, &listed(remote, &["platform", "operators"], cluster.as_deref()).await?, table::operators),
         Operator::Create(new) => create(remote, out, new).await,

@@ -27,7 +27,7 @@ use super::{
 };
 
 /// Does what was asked, and prints it.
-pub async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failure> {
+pub(crate) async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failure> {
     match ask {
         Znodes::Get { ensemble, path } => show(out, &remote.get(&below(ensemble, &["znode"])?, &[("path", path)]).await?, table::znode),
         Znodes::Ls { ensemble, path } => {

@@ -15,7 +15,7 @@ use super::{
 const MAX_IDLE_BATCHES: u32 = 10;
 
 /// Prints the progress to the standard error, and the totals at the end.
-pub async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64) -> Result<(), Failure> {
+pub(crate) async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64) -> Result<(), Failure> {
     let stat = remote.get(&below(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?["stat"].take();
     let czxid = at.czxid.as_deref().or(stat["czxid"].as_str());
     let mut body = json!({ "path": at.path, "czxid": czxid, "pzxid": stat["pzxid"], "confirm": at.confirm, "reason": at.reason });

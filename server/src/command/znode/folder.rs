@@ -22,7 +22,7 @@ const NULL: &str = "%null";
 const SEQUENCE: &str = "%sequence";
 
 /// Writes an export into a folder, which stands for the znode that it begins with. Znodes of an earlier export that are gone go there, too, once all has come.
-pub async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
+pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
     let failed = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
     let mut gone = BTreeSet::new();
     while let Some((_, znode)) = export.next().await? {

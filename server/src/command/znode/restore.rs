@@ -14,7 +14,7 @@ use super::super::{
 const LOOK: Duration = Duration::from_millis(500);
 
 /// Asks for it and waits. It fails if a znode, a branch or a sequence counter is known to be missing.
-pub async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Value) -> Result<(), Failure> {
+pub(crate) async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Value) -> Result<(), Failure> {
     let address = below(ensemble, &["restores"])?;
     let mut restore = remote.post(&address, &[], wanted).await?;
     while restore["state"] == "running" {

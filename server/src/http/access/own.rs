@@ -18,7 +18,7 @@ use super::{AppState, lead, person, read, show};
 use crate::{context::OpContext, service::Services};
 
 /// Ends a web session.
-pub async fn end_session(
+pub(crate) async fn end_session(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((account, key)): Path<(String, String)>,
@@ -37,7 +37,7 @@ pub struct PasswordForm {
 }
 
 /// Changes the own password. All own sessions end with it, so that the way leads to the sign-in page.
-pub async fn change_password(
+pub(crate) async fn change_password(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Form(form): Form<PasswordForm>,
@@ -46,7 +46,7 @@ pub async fn change_password(
 }
 
 /// Makes a token.
-pub async fn create_token(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
+pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
     let (parts, form) = match read::<TokenForm>(request, &cx).await {
         Ok(read) => read,
         Err(answer) => return answer,
@@ -58,6 +58,10 @@ pub async fn create_token(State(state): State<AppState>, Extension(cx): Extensio
 }
 
 /// Revokes a token.
-pub async fn revoke_token(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn revoke_token(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+) -> Response {
     lead(services.revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
 }

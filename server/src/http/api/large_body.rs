@@ -12,7 +12,7 @@ use crate::http::{ZNODE_FIELDS_LIMIT, ZNODE_LIMIT, problem::problem};
 
 const MAX_VALUES: usize = 10_000;
 
-pub async fn check(request: Request, next: Next) -> Response {
+pub(crate) async fn check(request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
     match to_bytes(body, ZNODE_LIMIT).await {
         Ok(body) if body.len() <= ZNODE_FIELDS_LIMIT || count_values(&body) <= MAX_VALUES => {

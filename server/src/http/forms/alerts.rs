@@ -19,12 +19,20 @@ use crate::{
 };
 
 /// Takes an alert on.
-pub async fn acknowledge(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn acknowledge(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+) -> Response {
     lead(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts(""))
 }
 
 /// Mutes alerts.
-pub async fn mute(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<MuteForm>) -> Response {
+pub(crate) async fn mute(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Form(form): Form<MuteForm>,
+) -> Response {
     let muted = async {
         services.check_typed_scope(&cx, &form.scope)?;
         services.mute_alerts(&cx, &form).await.map(drop)
@@ -35,12 +43,12 @@ pub async fn mute(State(services): State<Arc<Services>>, Extension(cx): Extensio
 }
 
 /// Ends a mute.
-pub async fn unmute(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn unmute(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     lead(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts(""))
 }
 
 /// Sets a threshold.
-pub async fn set_threshold(
+pub(crate) async fn set_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Form(form): Form<ThresholdForm>,
@@ -55,7 +63,7 @@ pub async fn set_threshold(
 }
 
 /// Removes one.
-pub async fn remove_threshold(
+pub(crate) async fn remove_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(id): Path<String>,
@@ -64,7 +72,7 @@ pub async fn remove_threshold(
 }
 
 /// Sends a test; the list of deliveries says what became of it.
-pub async fn test_receiver(
+pub(crate) async fn test_receiver(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<String>,

@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// Begins a backup.
-pub async fn back_up(
+pub(crate) async fn back_up(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
@@ -31,7 +31,7 @@ pub async fn back_up(
 }
 
 /// Begins a restore.
-pub async fn restore_backup(
+pub(crate) async fn restore_backup(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
@@ -41,7 +41,7 @@ pub async fn restore_backup(
 }
 
 /// Answers with a member's snapshot.
-pub async fn take_snapshot(
+pub(crate) async fn take_snapshot(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,

@@ -23,7 +23,11 @@ use crate::{
 type Pairs = Form<Vec<(String, String)>>;
 
 /// Accepts a finding of each ensemble that was chosen.
-pub async fn accept_findings(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(pairs): Pairs) -> Response {
+pub(crate) async fn accept_findings(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Form(pairs): Pairs,
+) -> Response {
     let sent = |wanted| sent(&pairs, wanted);
     let form = AcceptForm { kind: sent("kind"), reason: sent("reason"), days: sent("days") };
     let accepted = async {
@@ -36,7 +40,11 @@ pub async fn accept_findings(State(services): State<Arc<Services>>, Extension(cx
 }
 
 /// Lets a finding count again.
-pub async fn reopen_finding(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(pairs): Pairs) -> Response {
+pub(crate) async fn reopen_finding(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Form(pairs): Pairs,
+) -> Response {
     let kind = sent(&pairs, "kind");
     let reopened = async {
         for name in chosen(&pairs) {
@@ -59,7 +67,11 @@ pub struct ViewForm {
 }
 
 /// Saves a view of the fleet.
-pub async fn save_view(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<ViewForm>) -> Response {
+pub(crate) async fn save_view(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Form(form): Form<ViewForm>,
+) -> Response {
     let query: FleetQuery = routes::read(&form.query);
     let saved = services.save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
     let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
@@ -67,12 +79,16 @@ pub async fn save_view(State(services): State<Arc<Services>>, Extension(cx): Ext
 }
 
 /// Removes one.
-pub async fn remove_view(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
+pub(crate) async fn remove_view(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Path(id): Path<String>,
+) -> Response {
     lead(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
 }
 
 /// Bookmarks the znode of a page, or removes any bookmark, and leads back to that page.
-pub async fn bookmark_znode(
+pub(crate) async fn bookmark_znode(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,

@@ -21,7 +21,7 @@ use crate::{
 };
 
 /// Confirms a deed.
-pub async fn object(
+pub(crate) async fn object(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, deed)): Path<(String, String, String, String)>,

@@ -13,7 +13,7 @@ use super::{EnsemblePath, lead, sent};
 use crate::{context::OpContext, service::Services};
 
 /// Confirms another pod template: the whole form, and the confirmation.
-pub async fn pod_template(
+pub(crate) async fn pod_template(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,

@@ -13,7 +13,7 @@ use super::{Confirm, EnsemblePath, lead};
 use crate::{context::OpContext, service::Services};
 
 /// Confirms a stop, by the ensemble's name typed.
-pub async fn stop(
+pub(crate) async fn stop(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -24,7 +24,7 @@ pub async fn stop(
 }
 
 /// Confirms a start.
-pub async fn start(
+pub(crate) async fn start(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -35,7 +35,7 @@ pub async fn start(
 }
 
 /// Confirms that a member is replaced, by its pod's name typed.
-pub async fn replace(
+pub(crate) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
@@ -48,7 +48,7 @@ pub async fn replace(
 }
 
 /// Confirms a deletion, by the ensemble's name typed.
-pub async fn delete(
+pub(crate) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,

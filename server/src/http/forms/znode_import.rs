@@ -51,7 +51,7 @@ struct Sent {
 }
 
 /// Checks a file, or imports one that was checked.
-pub async fn import_znodes(
+pub(crate) async fn import_znodes(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,

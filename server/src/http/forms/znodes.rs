@@ -40,7 +40,7 @@ pub struct Attempt {
 }
 
 /// Changes a znode.
-pub async fn change_znode(
+pub(crate) async fn change_znode(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, deed)): Path<(String, String, String, String)>,
@@ -79,7 +79,7 @@ pub async fn change_znode(
 }
 
 /// Writes znodes that were ticked from one tree into the other.
-pub async fn carry_znodes(
+pub(crate) async fn carry_znodes(
     State(services): State<Arc<crate::service::Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
@@ -96,7 +96,7 @@ pub async fn carry_znodes(
 }
 
 /// Undoes a change.
-pub async fn undo_znode_change(
+pub(crate) async fn undo_znode_change(
     State(services): State<Arc<crate::service::Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,

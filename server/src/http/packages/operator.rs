@@ -36,7 +36,7 @@ pub struct ConfirmNew {
 }
 
 /// Makes one.
-pub async fn create(
+pub(crate) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(cluster): Path<String>,
@@ -55,7 +55,7 @@ pub async fn create(
 }
 
 /// Changes one.
-pub async fn change(
+pub(crate) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, deed)): Path<(String, String, String, String)>,

@@ -27,7 +27,7 @@ pub struct Confirm {
 }
 
 /// Confirms it. Success leads to the ensemble, whose page shows what came of it.
-pub async fn update(
+pub(crate) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name)): Path<(String, String, String)>,

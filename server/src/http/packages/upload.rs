@@ -20,7 +20,7 @@ pub struct Upload {
 }
 
 /// The form of a request, and the rest of it, which asks for the page that the form stands on.
-pub async fn read(request: Request, cx: &OpContext) -> Result<(Parts, Upload), Response> {
+pub(crate) async fn read(request: Request, cx: &OpContext) -> Result<(Parts, Upload), Response> {
     let (parts, body) = request.into_parts();
     let fields = multipart::fields(Request::from_parts(parts.clone(), body)).await;
     let mut upload = Upload::default();

@@ -61,7 +61,7 @@ fn find(path: &str) -> Option<File> {
 }
 
 /// One file; whoever has it already is told so.
-pub async fn answer(uri: Uri, headers: HeaderMap) -> Response {
+pub(crate) async fn answer(uri: Uri, headers: HeaderMap) -> Response {
     let path = uri.path().trim_start_matches('/');
     let Some(plain) = find(path) else { return StatusCode::NOT_FOUND.into_response() };
     let tag = format!("W/\"{}\"", hex::encode(&plain.hash[..16]));

@@ -115,7 +115,7 @@ async fn carried_out(cluster: &Cluster, plan: &PackagePlan, seen: &SeenPackage) 
 }
 
 /// Takes the order to install them off packages that could not be: the platform would try again at its next start, and take away who serves then.
-pub async fn take_back(cluster: &Cluster, packages: &[&str]) -> Result<()> {
+pub(crate) async fn take_back(cluster: &Cluster, packages: &[&str]) -> Result<()> {
     for package in packages {
         let Some(seen) = cluster.find_package(package).await.map_err(|error| refused(cluster, package, error))? else { continue };
         let order = json!({"middleware.cn/install": null});

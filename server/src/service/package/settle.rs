@@ -14,7 +14,7 @@ use app::{
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-pub use operator::{operator_is_gone, operator_is_ready, operator_is_updated};
+pub(crate) use operator::{operator_is_gone, operator_is_ready, operator_is_updated};
 
 use super::refused;
 use crate::{
@@ -36,7 +36,7 @@ pub enum Settled {
 }
 
 /// Waits until the package is enabled, or could not be.
-pub async fn installed(cluster: &Cluster, package: &str) -> Result<Settled> {
+pub(crate) async fn installed(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move {
         match row(cluster, package) {
             Some(row) if row.state == PackageState::Enabled => Ok(true),
@@ -49,7 +49,7 @@ pub async fn installed(cluster: &Cluster, package: &str) -> Result<Settled> {
 
 /// Waits until the package is not enabled any more. A request that the platform refused is taken back: else it would be carried out at some later
 /// time, when nobody thinks of it.
-pub async fn uninstalled(cluster: &Cluster, package: &str) -> Result<Settled> {
+pub(crate) async fn uninstalled(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move {
         if row(cluster, package).is_some_and(|row| row.state == PackageState::Disabled) {
             return Ok(true);
@@ -64,18 +64,18 @@ pub async fn uninstalled(cluster: &Cluster, package: &str) -> Result<Settled> {
 }
 
 /// Waits until the package is known to be disabled.
-pub async fn disabled(cluster: &Cluster, package: &str) -> Result<Settled> {
+pub(crate) async fn disabled(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move { Ok(row(cluster, package).is_none_or(|row| row.state == PackageState::Disabled)) }).await
 }
 
 /// Waits until nothing is left of the package.
-pub async fn removed(cluster: &Cluster, package: &str) -> Result<Settled> {
+pub(crate) async fn removed(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move { Ok(row(cluster, package).is_none()) }).await
 }
 
 /// Waits until an ensemble has the package of that version. What the platform cannot carry out is taken back at once: until then it would ignore
 /// every other change.
-pub async fn updated(cluster: &Cluster, name: &EnsembleName, version: &str) -> Result<Settled> {
+pub(crate) async fn updated(cluster: &Cluster, name: &EnsembleName, version: &str) -> Result<Settled> {
     until(|| async move {
         let Some(named) = cluster.package_of(name) else { return Ok(false) };
         match (named.asked.as_deref(), named.said) {
@@ -92,7 +92,7 @@ pub async fn updated(cluster: &Cluster, name: &EnsembleName, version: &str) -> R
 }
 
 /// Waits until nothing is asked for any more.
-pub async fn taken_back(cluster: &Cluster, name: &EnsembleName) -> Result<Settled> {
+pub(crate) async fn taken_back(cluster: &Cluster, name: &EnsembleName) -> Result<Settled> {
     until(|| async move { Ok(cluster.package_of(name).is_none_or(|named| named.asked.is_none())) }).await
 }
 

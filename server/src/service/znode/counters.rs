@@ -47,7 +47,7 @@ pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
 }
 
 /// Returns the steps that each counter will lack once the writes are made.
-pub async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, Trouble> {
+pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, Trouble> {
     let mut children: HashMap<ZnodePath, u32> = HashMap::new();
     for parent in writes.iter().filter(|write| matches!(write, Write::Create { .. })).filter_map(|write| write.path().parent()) {
         *children.entry(parent).or_default() += 1;

@@ -26,7 +26,7 @@ const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
 const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
 
 /// Reads every level. `stats` are those of `ancestry`, just read; `reach` are the paths below which whoever asks may read.
-pub async fn read(
+pub(crate) async fn read(
     services: &Services,
     name: &EnsembleName,
     session: &Session,

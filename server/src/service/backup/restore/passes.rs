@@ -30,7 +30,7 @@ const MAX_CHECKED_SCHEMES: usize = 16;
 /// Checks the file against the target, creates the znodes, advances their counters, compares them, and sets narrow ACLs last.
 ///
 /// `attempts` are the failed restores that this one continues, newest first.
-pub async fn run(
+pub(crate) async fn run(
     services: &Arc<Services>,
     cx: &OpContext,
     name: &EnsembleName,

@@ -24,14 +24,14 @@ use app::{
 const TRIES: usize = 5;
 
 /// Makes one, and waits for its pods.
-pub async fn create(cluster: &Cluster, spec: &OperatorSpec) -> Result<Settled> {
+pub(crate) async fn create(cluster: &Cluster, spec: &OperatorSpec) -> Result<Settled> {
     let enabled = enabled(cluster)?;
     cluster.create_operator(spec, &enabled).await.map_err(|error| taken(cluster, spec, error))?;
     settle::operator_is_ready(cluster, &spec.namespace, &spec.name, &enabled.name).await
 }
 
 /// Changes one that is there.
-pub async fn change(cluster: &Arc<Cluster>, plan: &OperatorPlan, seen: &SeenOperator) -> Result<Settled> {
+pub(crate) async fn change(cluster: &Arc<Cluster>, plan: &OperatorPlan, seen: &SeenOperator) -> Result<Settled> {
     let (namespace, name) = (plan.namespace.as_str(), plan.name.as_str());
     match plan.deed {
         OperatorDeed::Create => Ok(Settled::Done),

@@ -23,12 +23,12 @@ pub fn wished(cluster: &Cluster, form: &OperatorForm) -> Result<OperatorSpec> {
     })
 }
 
-pub async fn new(cluster: &Cluster, spec: &OperatorSpec) -> Result<OperatorPlan> {
+pub(crate) async fn new(cluster: &Cluster, spec: &OperatorSpec) -> Result<OperatorPlan> {
     let facts = cluster.operator_facts(spec.topology.baseline()).await.map_err(|error| refused(cluster, &spec.name, error))?;
     Ok(OperatorPlan::create(&facts, spec))
 }
 
-pub async fn change(cluster: &Cluster, asked: AskedOperator<'_>) -> Result<(OperatorPlan, SeenOperator)> {
+pub(crate) async fn change(cluster: &Cluster, asked: AskedOperator<'_>) -> Result<(OperatorPlan, SeenOperator)> {
     let AskedOperator { namespace, name, deed, .. } = asked;
     let none = || missing(&full(namespace, name));
     let row = cluster.packages().operators.into_iter().find(|row| row.namespace == namespace && row.name == name).ok_or_else(none)?;

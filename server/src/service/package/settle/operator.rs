@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Waits until the pods of an operator of that package are ready as it is declared now, which its own state says too early.
-pub async fn operator_is_ready(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<Settled> {
+pub(crate) async fn operator_is_ready(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<Settled> {
     until(|| async move {
         let Some(row) = operator(cluster, namespace, name) else { return Ok(false) };
         if !row.trouble.is_empty() && !row.is_ready {
@@ -24,7 +24,7 @@ pub async fn operator_is_ready(cluster: &Cluster, namespace: &str, name: &str, p
 }
 
 /// Waits until an operator is of that package. What the platform cannot carry out is an error with its words.
-pub async fn operator_is_updated(cluster: &Cluster, namespace: &str, name: &str, package: &Enabled) -> Result<Settled> {
+pub(crate) async fn operator_is_updated(cluster: &Cluster, namespace: &str, name: &str, package: &Enabled) -> Result<Settled> {
     until(|| async move {
         let Some(named) = cluster.package_of_operator(namespace, name) else { return Ok(false) };
         match (named.asked.as_deref(), named.said) {
@@ -37,7 +37,7 @@ pub async fn operator_is_updated(cluster: &Cluster, namespace: &str, name: &str,
 }
 
 /// Waits until nothing is left of the operator.
-pub async fn operator_is_gone(cluster: &Cluster, namespace: &str, name: &str) -> Result<Settled> {
+pub(crate) async fn operator_is_gone(cluster: &Cluster, namespace: &str, name: &str) -> Result<Settled> {
     until(|| async move { Ok(operator(cluster, namespace, name).is_none()) }).await
 }
 

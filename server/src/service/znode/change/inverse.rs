@@ -59,7 +59,7 @@ impl Inverse {
 }
 
 /// Reads what undoes these writes, or says why it can't be kept. Sizes are checked before any data is read.
-pub async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
+pub(crate) async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
     if writes.len() > MAX_WRITES {
         return Ok(Err(NoUndo::TooLarge));
     }

@@ -14,10 +14,10 @@ use app::model::{
 };
 use serde_json::{Value, json};
 
+pub(crate) use self::tree::tree;
 pub use self::{
     acl::unmasked,
     keeper::{is_kept_from, is_of_clients, operators},
-    tree::tree,
 };
 use self::{
     acl::whole,
@@ -42,7 +42,7 @@ pub struct Prepared {
 }
 
 /// The writes of a change.
-pub async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Result<Prepared, Trouble> {
+pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Result<Prepared, Trouble> {
     let path = change.path();
     if is_reserved(change) {
         return Err(Trouble::blocked(path, ZnodeObstacle::Reserved));

@@ -36,7 +36,12 @@ impl Branch {
 }
 
 /// Returns the deletes of the first `limit` children by name, except those created after `newest`.
-pub async fn batch(session: &Session, parent: &ZnodePath, limit: u32, newest: Option<Zxid>) -> Result<(Vec<Write>, Cleared), Trouble> {
+pub(crate) async fn batch(
+    session: &Session,
+    parent: &ZnodePath,
+    limit: u32,
+    newest: Option<Zxid>,
+) -> Result<(Vec<Write>, Cleared), Trouble> {
     let mut walk = Walk::from(parent);
     let children = match walk.next(session).await? {
         Some(Step::Found(found)) => u64::from(found.stat.num_children.unsigned_abs()),

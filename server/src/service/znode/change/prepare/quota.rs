@@ -15,7 +15,7 @@ use crate::zk::{
 const MOST: usize = 10_000;
 
 /// The writes that give a znode these limits, or take its quota away where there are none.
-pub async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, version: Option<i32>) -> Result<Vec<Write>, Trouble> {
+pub(crate) async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, version: Option<i32>) -> Result<Vec<Write>, Trouble> {
     let [at, used] = quota::records(path);
     let now = session.stats(&[at.clone(), used.clone()]).await?;
     let versions = now.into_iter().map(|told| if let Told::Stat(stat) = told { stat.version } else { -1 }).collect::<Vec<_>>();

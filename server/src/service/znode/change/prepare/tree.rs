@@ -23,12 +23,12 @@ const MAX_ACL_BYTES: usize = 8 << 20;
 pub const MAX_PATH_BYTES: usize = 16 << 20;
 
 /// Everything at and below a znode, parents first, without data.
-pub async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
+pub(crate) async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
     read(session, path, most, false, |found| found.path.as_str().len()).await
 }
 
 /// The same with data, for a copy. If `is_move`, the paths of the deletes count towards the limit as well.
-pub async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath, is_move: bool) -> Result<Vec<Found>, Trouble> {
+pub(crate) async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath, is_move: bool) -> Result<Vec<Found>, Trouble> {
     if from.holds(to) {
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
     }
@@ -71,7 +71,7 @@ async fn read(
 /// The same znodes below another one, with their ACLs. Ephemeral ones belong to a session, which a copy has not.
 ///
 /// The data is moved out of `found`.
-pub async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
+pub(crate) async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
     let asked: Vec<_> = found.iter().filter(|found| !is_ephemeral(found)).map(|found| acl_and_sequence(session, &found.path)).collect();
     let count = asked.len();
     let acls = answers_within(asked, MAX_ACL_BYTES, |(acl, _)| acl_bytes(acl)).await?;
