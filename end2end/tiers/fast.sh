@@ -42,7 +42,10 @@ filtered() {
   timed "Tests" nextest --profile integration "${NATIVE_CRATES[@]}" "$@"
 }
 
-link_dex() { "$LOCAL/binaries.sh" dex && ln -sfn "$NODE_BIN/dex-$DEX_VERSION" "$BIN/dex"; }
+link_dex() {
+  "$LOCAL/binaries.sh" dex
+  ln -sfn "$NODE_BIN/dex-$DEX_VERSION" "$BIN/dex"
+}
 
 external() {
   set_up
@@ -66,8 +69,8 @@ build_released() {
   local program=$MENAGERIE_CACHE/released/menagerie-$1 source=$MENAGERIE_CACHE/released/source-$1
   if [ ! -x "$program" ]; then
     mkdir -p "$source"
-    git archive "$1" | tar -x -C "$source" || return
-    (cd "$source" && CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 cargo build --locked -p menagerie) || return
+    git archive "$1" | tar -x -C "$source"
+    (cd "$source" && CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 cargo build --locked -p menagerie)
     mv "$source/target/debug/menagerie" "$program"
     rm -rf "$source"
   fi

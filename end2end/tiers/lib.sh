@@ -39,11 +39,16 @@ finish() {
 trap finish EXIT
 trap 'exit 130' INT TERM
 
-# timed TITLE COMMAND...: runs a step and records its time. A failure ends the script.
+# timed TITLE COMMAND...: runs a step in a subshell and records its time. A failure ends the script.
 timed() {
-  local title=$1 start=$SECONDS status=0 result=''
+  local title=$1 start=$SECONDS status result=''
   printf '\n== %s\n' "$title"
-  "${@:2}" </dev/null || { status=$? result='  FAILED'; }
+  # Not as a condition, where `set -e` would have no effect inside.
+  set +e
+  (set -e; "${@:2}") </dev/null
+  status=$?
+  set -e
+  if [ "$status" != 0 ]; then result='  FAILED'; fi
   printf '%-52s %5d s%s\n' "$title" $((SECONDS - start)) "$result" | tee -a "$MENAGERIE_TIMES"
   return "$status"
 }

@@ -52,6 +52,7 @@ mod store_audit;
 mod store_operations;
 mod store_schema;
 mod surroundings;
+mod tier_scripts;
 mod timeline;
 mod timeline_charts;
 mod timeline_order;

@@ -1,0 +1,44 @@
+//! The scripts of the test tiers end with a failure whenever one of their steps fails.
+
+use std::process::{Command, Output};
+
+use crate::support::environment::repository;
+
+/// Runs lines of shell after the library that every tier's script starts with.
+fn run(lines: &str) -> Output {
+    let logs = tempfile::tempdir().unwrap();
+    let script = format!("set -euo pipefail\n. \"$1\"\nclean_up() {{ echo cleaned up; }}\n{lines}\necho reached the end");
+    let mut bash = Command::new("bash");
+    bash.args(["-c", &script, "tier"]).arg(repository("end2end/tiers/lib.sh"));
+    // Otherwise the steps would be added to the summary of the run that this test is part of.
+    bash.env_remove("MENAGERIE_TIMES").env("LOGS", logs.path()).output().unwrap()
+}
+
+#[test]
+fn failed_step_fails_the_script_and_cleans_up() {
+    let cases = [
+        ("timed Step false", 1),
+        ("two() { (exit 3); true; }; timed Step two", 3),
+        ("two() { false; true; }; step Step two", 1),
+        ("meanwhile beside sleep 60; timed Step bash -c 'exit 4'; joined beside", 4),
+        ("meanwhile beside timed Step false; timed Other true; joined beside", 1),
+        ("two() { timed Step false; true; }; meanwhile beside two; joined beside", 1),
+        ("meanwhile beside true; joined beside; timed Step false", 1),
+    ];
+    for (lines, status) in cases {
+        let output = run(lines);
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        assert_eq!(output.status.code(), Some(status), "{lines}: {output:?}");
+        assert!(stdout.contains("FAILED") && !stdout.contains("reached the end"), "{lines}: {stdout}");
+        assert_eq!(stdout.matches("cleaned up").count(), 1, "{lines}: {stdout}");
+    }
+}
+
+#[test]
+fn summary_lists_the_steps_that_passed() {
+    let output = run("meanwhile beside timed Second true; timed First true; joined beside");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{output:?}");
+    let (_, summary) = stdout.split_once("cleaned up").unwrap();
+    assert!(["First", "Second", "Total"].iter().all(|title| summary.contains(title)), "{summary}");
+}
