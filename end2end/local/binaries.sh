@@ -7,12 +7,14 @@ set -euo pipefail
 [[ $* =~ ^(nginx|alertmanager)$ ]] || need go "Install Go 1.26 or newer: https://go.dev/dl"
 mkdir -p "$NODE_BIN"
 # The compiler's memory is cheap and its time is not; debug information would be stripped again. Both together take an eighth off.
-export CGO_ENABLED=0 GOFLAGS='-buildvcs=false -gcflags=all=-dwarf=false' GOGC=400
+export CGO_ENABLED=0 GOFLAGS=-buildvcs=false GOGC=400
+# Without inlining, Go compiles a quarter faster. Only Kubernetes does enough work in the tests to need it.
+gcflags='-dwarf=false -l'
 programs="kubectl kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy"
 
 # `go install k8s.io/kubernetes/...` refuses because of the replace directives in its go.mod; a module with the same replaces does not.
 kubernetes() {
-  local version=$KUBERNETES_VERSION own_mod flags program
+  local version=$KUBERNETES_VERSION gcflags=-dwarf=false own_mod flags program
   built "$programs" && return
   own_mod=$(go mod download -json "k8s.io/kubernetes@v$version" | sed -n 's/.*"GoMod": "\(.*\)",/\1/p')
   {
@@ -144,7 +146,7 @@ imports() { { printf '//go:build tools\n\npackage tools\n\nimport (\n'; printf '
 # compile NAME PACKAGE [LDFLAGS]
 compile() {
   [ -x "$NODE_BIN/$1" ] && return
-  go build -trimpath -ldflags="-s -w ${3:-}" -o "$NODE_BIN/.$1" "$2"
+  go build -trimpath -gcflags="all=$gcflags" -ldflags="-s -w ${3:-}" -o "$NODE_BIN/.$1" "$2"
   mv "$NODE_BIN/.$1" "$NODE_BIN/$1"
 }
 

@@ -11,7 +11,7 @@ mkdir -p "$OPERATORS"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-export CGO_ENABLED=0 GOFLAGS='-buildvcs=false -mod=mod -gcflags=all=-dwarf=false' GOGC=400 # see binaries.sh
+export CGO_ENABLED=0 GOFLAGS='-buildvcs=false -mod=mod' GOGC=400 # see binaries.sh
 
 # `go install module@version` asks for the list of all versions, which a mirror may refuse; a module that requires the one version does not.
 printf 'module local/zookeeper-operator\n\ngo 1.21\n\nrequire %s v%s\n' "$module" "$PRAVEGA_OPERATOR_VERSION" >go.mod
@@ -20,7 +20,7 @@ folder=$(go list -m -f '{{.Dir}}' "$module")
 cat "$folder/go.sum" >>go.sum
 
 mkdir -p operator/bin
-go build -trimpath -ldflags='-s -w' -o operator/bin/zookeeper-operator "$module"
+go build -trimpath -gcflags='all=-dwarf=false -l' -ldflags='-s -w' -o operator/bin/zookeeper-operator "$module"
 cat "$folder/config/crd/bases/zookeeper.pravega.io_zookeeperclusters.yaml" >"$OPERATORS/zookeeperclusters.yaml"
 
 . "$LOCAL/images/oci.sh"
