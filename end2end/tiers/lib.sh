@@ -43,9 +43,9 @@ trap 'exit 130' INT TERM
 timed() {
   local title=$1 start=$SECONDS status result=''
   printf '\n== %s\n' "$title"
-  # Not as a condition, where `set -e` would have no effect inside.
+  # Not as a condition, where `set -e` would have no effect inside. With the trap, the subshell waits for a program that is still stopping.
   set +e
-  (set -e; "${@:2}") </dev/null
+  (set -e; trap 'exit 143' TERM; "${@:2}") </dev/null
   status=$?
   set -e
   if [ "$status" != 0 ]; then result='  FAILED'; fi
