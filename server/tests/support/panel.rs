@@ -3,9 +3,11 @@
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use app::model::EnsembleStatus;
+use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
 use server::{
     Panel,
+    clock::Clock,
     config::{ClusterConfig, Config, FirstAdminConfig, Route},
     http,
 };
@@ -99,9 +101,17 @@ pub async fn signed_in() -> (TestPanel, TestDatabase) {
 /// The same for a part of the cluster. Prefer it: a server that watches all namespaces also polls the ensembles of every other test.
 pub async fn signed_in_to(cluster: ClusterConfig) -> (TestPanel, TestDatabase) {
     let database = TestDatabase::new().await;
+    database.store.ensure_first_admin("admin", &cheap_password_hash(), Clock.now()).await.expect("an administrator");
     let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
     panel.sign_in().await;
     (panel, database)
+}
+
+/// Hashes [`PASSWORD`] at the lowest cost, which a sign-in reads from the hash. Tests that call [`TestPanel::start`] get the server's own.
+fn cheap_password_hash() -> String {
+    let params = Params::new(Params::MIN_M_COST, Params::MIN_T_COST, Params::MIN_P_COST, None).expect("valid costs");
+    let salt = SaltString::encode_b64(&[0; 16]).expect("a valid salt");
+    Argon2::from(params).hash_password(PASSWORD.as_bytes(), &salt).expect("a hash").to_string()
 }
 
 /// The REST address of the shared ensemble, once the panel has heard it serve.
