@@ -84,6 +84,44 @@ async fn a_stopped_ensemble_keeps_its_volumes_and_the_same_voters_come_back_with
     assert!(!notes.keys().any(|key| key.starts_with("menagerie.dev/stopped")), "a start takes the notes away: {notes:?}");
 }
 
+/// Fails the first query that reads a stop by its ID while a start is running.
+///
+/// An advisory lock records that, because the transaction is read-only and rolls back.
+const FAIL_READING_THE_STOP: &str = "
+    create function has_failed() returns boolean language sql as $$
+        select exists (select from pg_locks join pg_database on database = pg_database.oid
+                       where datname = current_database() and locktype = 'advisory' and objid = 4711) $$;
+    create function may_read_stop() returns boolean language plpgsql security definer as $$
+    begin
+        if current_query() like '%where id = $1%' and not has_failed()
+            and exists (select from operation where action = 'start' and state = 'running') then
+            perform pg_advisory_lock(4711);
+            raise 'injected failure';
+        end if;
+        return true;
+    end $$;
+    create policy fail_reading_stop on operation using (case when action = 'stop' then may_read_stop() else true end);
+    alter table operation enable row level security, force row level security";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn start_checks_for_lost_data_although_reading_the_stop_failed() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
+    let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&panel.panel.services, ensemble.name());
+    succeeded(&create(services, &name, 1).await);
+    let stop = ended(services, &ask(services, &name, Intent::Stop).await.unwrap(), 60).await;
+    succeeded(&stop);
+    let at_stop = stop.steps.iter().find_map(|record| record.held).expect("the stop records the data");
+    sqlx::raw_sql(FAIL_READING_THE_STOP).execute(&database.pool).await.unwrap();
+
+    let start = ended(services, &ask(services, &name, Intent::Start).await.unwrap(), 120).await;
+    succeeded(&start);
+    assert_eq!(start.steps.iter().find_map(|record| record.held), Some(at_stop));
+    let has_failed: bool = sqlx::query_scalar("select has_failed()").fetch_one(&database.pool).await.unwrap();
+    assert!(has_failed, "no failure was injected");
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_that_somebody_scaled_away_comes_back_with_the_others() {
     let database = TestDatabase::new().await;
