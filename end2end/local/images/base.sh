@@ -26,7 +26,8 @@ base() {
 java_runtime() {
   local jdk link target
   jdk=$(dirname "$(dirname "$(readlink -f "$(command -v jlink)")")")
-  "$jdk/bin/jlink" --module-path "$jdk/jmods" --no-header-files --no-man-pages --compress=1 --strip-debug --output "$1" --add-modules "$modules"
+  # Compressing and stripping would save 30 MB, and take most of the time.
+  "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --module-path "$jdk/jmods" --no-header-files --no-man-pages --output "$1" --add-modules "$modules"
   # The archive of the runtime's own classes, which jlink leaves out: a server starts with a quarter less of the processor's time.
   "$1/bin/java" -XX:+UseSerialGC -Xshare:dump >/dev/null
   # Debian links the security files into /etc: copy what they mean.
