@@ -15,7 +15,9 @@ if [ "$profile" = release ]; then
 else
   folder=debug flags=() rustflags+=' --cfg erase_components'
 fi
-wasm=$CARGO_TARGET_DIR/wasm32-unknown-unknown/$folder/frontend.wasm
+# Cargo locks a target folder while it builds. The page shares no artifact with the server, so its own folder costs nothing.
+wasm_target=$CARGO_TARGET_DIR/wasm
+wasm=$wasm_target/wasm32-unknown-unknown/$folder/frontend.wasm
 
 style() {
   # As the program itself joins them (server/src/http/page_files/inside.rs).
@@ -37,9 +39,14 @@ shrink() {
 }
 
 cd "$REPO"
-cargo build -p menagerie-bindgen
+# Uses the core that the page's last crates leave idle.
+nice cargo build -p menagerie-bindgen &
+bindgen_build=$!
+trap 'kill "$bindgen_build" 2>/dev/null || true' EXIT
 # Its compiler may be another than the one that clippy belongs to.
-RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown "${flags[@]}"
+RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown --target-dir "$wasm_target" "${flags[@]}"
+wait "$bindgen_build"
+trap - EXIT
 
 made_from=$(find "$wasm" style -type f -exec sha256sum {} + | sort | sha256sum)
 [ "$(cat "$SITE/.made-from" 2>/dev/null)" = "$made_from" ] && exit 0
