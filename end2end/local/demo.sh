@@ -50,7 +50,14 @@ build_programs() {
     step "Panel, page and clients (cargo build)" "$LOCAL/build.sh" "${MENAGERIE_PROFILE:-dev}"
   else
     step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
+    # The steps that follow mostly wait.
+    start page nice "$LOCAL/demo.sh" page
   fi
+}
+
+page() {
+  "$LOCAL/wasm.sh"
+  "$REPO/frontend/build.sh" dev
 }
 
 # Each cluster's ensembles are asked for as soon as it answers, and start while the other is made.
@@ -71,16 +78,19 @@ panel_parts() {
 
 # rest: what nobody has to wait for. Pages work without their scripts, and the panel shows how the operators' ensembles come.
 rest() {
-  if ! scripts; then
-    "$LOCAL/wasm.sh"
-    "$LOCAL/build.sh" dev
+  if ! serves_scripts; then
+    while runs page; do sleep 1; done
+    scripts || { tail -n 20 "$RUN/page.log"; return 1; }
     panel
   fi
+  # A first run hasn't built the stand-in for OpenSaola yet.
+  if [ "${MENAGERIE_PROFILE:-dev}" = dev ]; then operators || cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin saola-stand-in; fi
   operators || made_by_operators
 }
 scripts() { [ -f "$SITE/.made-from" ]; }
+serves_scripts() { grep -q '^site_root' "$RUN/menagerie.toml"; }
 operators() { [ -n "${KUBECONFIG:-}" ] || [ -f "$RUN/operators.done" ]; }
-whole() { scripts && operators; }
+whole() { serves_scripts && operators; }
 settled() {
   until_ok 1200 ended
   whole || { tail -n 20 "$RUN/rest.log" >&2; return 1; }
@@ -146,7 +156,7 @@ farewell() {
   printf '\n  http://%s\n\n  Sign in as admin with the password %s   (also in .local/%s/password)\n' "$LISTEN" "$(cat "$RUN/password")" "$DEMO"
   printf '  or as one of these (also in .local/%s/people):\n' "$DEMO"
   while IFS=$'\t' read -r name role scope password; do printf '    %-4s %-9s on %-13s password %s\n' "$name" "$role" "$scope" "$password"; done <"$RUN/people"
-  scripts || printf '\n  The scripts of the page are still being built. For some minutes, load a page again to see what has changed.\n'
+  serves_scripts || printf '\n  The scripts of the page are still being built. For some minutes, load a page again to see what has changed.\n'
   if [ -n "${KUBECONFIG:-}" ]; then return; fi
   cat <<T
 
@@ -163,6 +173,7 @@ T
 
 down() {
   stop rest
+  stop page
   stop panel
   stop clients
   "$REPO/end2end/stand-in/saola.sh" down "$(node_of beta)"
@@ -173,6 +184,6 @@ down() {
 }
 
 case ${1:-} in
-  up | settled | rest | down) "$1" ;;
+  up | settled | page | rest | down) "$1" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

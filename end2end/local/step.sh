@@ -103,9 +103,10 @@ ready_for_node() {
   step "Debian packages" "$LOCAL/packages.sh" node
   meanwhile node node_parts
 }
+# At a low priority, so that Cargo soon reaches the server's last crates, which leave a core to these.
 node_parts() {
-  step "Kubernetes $KUBERNETES_VERSION, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
-  step "Images of ZooKeeper ${ZOOKEEPER_VERSIONS// /, }" "$LOCAL/images.sh"
+  step "Kubernetes $KUBERNETES_VERSION, etcd and CoreDNS" nice -n 6 "$LOCAL/binaries.sh" kubernetes etcd coredns
+  step "Images of ZooKeeper ${ZOOKEEPER_VERSIONS// /, }" nice -n 6 "$LOCAL/images.sh"
 }
 
 # ready_for_panel: the packages alone, where the clusters are somebody else's.
