@@ -34,6 +34,15 @@ need() {
   exit 1
 }
 
+# attempt COMMAND...: runs it in a subshell up to its first failure, and sets `status`. Never call it as a condition, where `set -e` has no effect.
+attempt() {
+  set +e
+  # With the trap, the subshell waits for a program that is still stopping.
+  (set -e; trap 'exit 143' TERM; "$@")
+  status=$?
+  set -e
+}
+
 # until_ok SECONDS COMMAND...: tries five times a second until the command succeeds.
 until_ok() {
   local tries=$(($1 * 5)) said

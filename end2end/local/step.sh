@@ -8,15 +8,11 @@ files_of() { echo "$LOGS/$(tr -cs 'a-z0-9\n' - <<<"${1,,}")"; }
 
 # step TITLE COMMAND...: the command's output goes to a log of its own.
 step() {
-  local title=$1 log began=$EPOCHREALTIME
+  local title=$1 log status began=$EPOCHREALTIME
   shift
   log=$(files_of "$title").log
   printf '%-58s ' "$title"
-  # Not as a condition, where `set -e` would have no effect inside.
-  set +e
-  counted "$log.used" "$@" </dev/null >"$log" 2>&1
-  local status=$?
-  set -e
+  attempt counted "$log" "$@"
   if [ "$status" = 0 ]; then
     printf '%s\n' "$(took "$began" "$log.used")"
   else
@@ -24,17 +20,11 @@ step() {
   fi
 }
 
-# counted FILE COMMAND...: how long the command computed, in seconds of one processor, is written into the file. A shell of its own counts what it waited
-# for, and not what runs beside.
+# counted LOG COMMAND...: writes the command's output to LOG, and its processor seconds to LOG.used. Needs a subshell, or it counts earlier commands too.
 counted() {
-  local file=$1
-  shift
-  (
-    (set -e; "$@")
-    code=$?
-    awk -v hz="$(getconf CLK_TCK)" '{ print ($14 + $15 + $16 + $17) / hz }' "/proc/$BASHPID/stat" >"$file"
-    exit "$code"
-  )
+  attempt "${@:2}" </dev/null >"$1" 2>&1
+  awk -v hz="$(getconf CLK_TCK)" '{ print ($14 + $15 + $16 + $17) / hz }' "/proc/$BASHPID/stat" >"$1.used"
+  return "$status"
 }
 # took BEGAN FILE: what waits may run beside other things, what computes had better not.
 took() { printf '%7.1f s, %6.1f s of a processor' "$(seconds_since "$1")" "$(cat "$2")"; }

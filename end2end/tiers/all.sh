@@ -87,11 +87,7 @@ for part in "${chosen[@]}"; do
   rm -f "$PASSED/$part"
   start=$SECONDS commit=$(git describe --always --dirty)
   printf '\n==== Part %s\n' "$part"
-  # Not as a condition, where `set -e` would have no effect inside.
-  set +e
-  (set -e; run_part "$part")
-  status=$?
-  set -e
+  attempt run_part "$part"
   if [ "$status" = 0 ]; then echo "passed at $commit in $((SECONDS - start)) s" >"$PASSED/$part"; else failed+=("$part"); fi
 done
 

@@ -43,11 +43,7 @@ trap 'exit 130' INT TERM
 timed() {
   local title=$1 start=$SECONDS status result=''
   printf '\n== %s\n' "$title"
-  # Not as a condition, where `set -e` would have no effect inside. With the trap, the subshell waits for a program that is still stopping.
-  set +e
-  (set -e; trap 'exit 143' TERM; "${@:2}") </dev/null
-  status=$?
-  set -e
+  attempt "${@:2}" </dev/null
   if [ "$status" != 0 ]; then result='  FAILED'; fi
   printf '%-52s %5d s%s\n' "$title" $((SECONDS - start)) "$result" | tee -a "$MENAGERIE_TIMES"
   return "$status"

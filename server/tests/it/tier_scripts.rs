@@ -1,6 +1,9 @@
 //! The scripts of the test tiers end with a failure whenever one of their steps fails.
 
-use std::process::{Command, Output};
+use std::{
+    os::unix::process::CommandExt,
+    process::{Command, Output},
+};
 
 use crate::support::environment::repository;
 
@@ -10,6 +13,8 @@ fn run(lines: &str) -> Output {
     let script = format!("set -euo pipefail\n. \"$1\"\nclean_up() {{ echo cleaned up; }}\n{lines}\necho reached the end");
     let mut bash = Command::new("bash");
     bash.args(["-c", &script, "tier"]).arg(repository("end2end/tiers/lib.sh"));
+    // A script may signal its whole process group.
+    bash.process_group(0);
     // Otherwise the steps would be added to the summary of the run that this test is part of.
     bash.env_remove("MENAGERIE_TIMES").env("LOGS", logs.path()).output().unwrap()
 }
@@ -31,6 +36,17 @@ fn failed_step_fails_the_script_and_cleans_up() {
         assert_eq!(output.status.code(), Some(status), "{lines}: {output:?}");
         assert!(stdout.contains("FAILED") && !stdout.contains("reached the end"), "{lines}: {stdout}");
         assert_eq!(stdout.matches("cleaned up").count(), 1, "{lines}: {stdout}");
+    }
+}
+
+#[test]
+fn terminated_step_ends_before_the_clean_up() {
+    let slow_to_stop = r#"bash -c 'trap "sleep 0.3; echo stopped >&3" TERM; kill -TERM 0'"#;
+    for runner in ["timed Step", "step Step", "attempt"] {
+        let output = run(&format!("exec 3>&1; two() {{ {slow_to_stop}; true; }}; {runner} two"));
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        assert_eq!(output.status.code(), Some(130), "{runner}: {output:?}");
+        assert!(stdout.contains("stopped\ncleaned up"), "{runner}: {stdout}");
     }
 }
 
