@@ -68,7 +68,7 @@ sqlx-check: ## is the committed .sqlx what the migrations and queries give
 	@$(LOCAL)/sqlx.sh check
 
 page: ## builds the page alone (dev) to where a running panel looks for it
-	@frontend/build.sh dev
+	@$(LOCAL)/wasm.sh && frontend/build.sh dev
 
 dev-up: ## NAME=x INDEX=n: a local Kubernetes node and a Postgres to develop against; prints what to export
 	@$(LOCAL)/dev.sh up "$(NAME)" "$(INDEX)"

@@ -35,7 +35,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 20
-      - run: end2end/local/packages.sh && end2end/local/wasm.sh && end2end/local/tools.sh npm
+      - run: end2end/local/packages.sh
       - name: Point the chart at the image that is published
         shell: bash
         run: |

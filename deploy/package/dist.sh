@@ -89,6 +89,9 @@ CONTROL
 chart() { tar -C "$REPO/deploy" --owner=0 --group=0 --exclude=kustomization.yaml --transform 's/^chart/menagerie/' -czf "$out/menagerie-$version.tgz" chart; }
 checksums() { (cd "$out" && sha256sum -- * >SHA256SUMS); }
 
+toolchains
+if [ "$profile" = release ]; then need brotli "Install it: apt-get install brotli"; fi
+ready_for_page
 rm -rf "$out"
 mkdir -p "$out"
 step "Program and page" "$LOCAL/build.sh" "$profile"

@@ -14,7 +14,6 @@ export MENAGERIE_DEMO=e2e
 packages() {
   local folder
   folder=$(mktemp -d)
-  "$LOCAL/wasm.sh"
   "$REPO/deploy/package/dist.sh" dev
   (cd dist && sha256sum --check --quiet SHA256SUMS && tar -xzf menagerie-*-linux-*.tar.gz -C "$folder" && dpkg-deb -x menagerie_*.deb "$folder")
   "$folder/usr/bin/menagerie" --version
