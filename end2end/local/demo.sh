@@ -22,6 +22,9 @@ up() {
   . "$LOCAL/step.sh"
   trap 'echo; echo "Interrupted. make demo goes on where this stopped; make demo-down takes away what is there."; exit 130' INT TERM
   local began=$EPOCHREALTIME
+  # An earlier run may still be working in the background, and would restart the server.
+  stop rest
+  stop page
   if [ -z "${KUBECONFIG:-}" ]; then ready_for_node; else ready_for_panel; fi
   if [ -z "${KUBECONFIG:-}" ]; then
     # The last crates keep only one core busy, so the clusters start beside them.

@@ -12,7 +12,10 @@ own_demo() { MENAGERIE_DEMO=e2e MENAGERIE_INDEX=$((FIRST_NODE_INDEX + 1)) MENAGE
 use_demo() {
   if [ -z "${MENAGERIE_DEMO:-}" ] && [ -f "$STATE/demo/menagerie.toml" ]; then MENAGERIE_DEMO=demo; fi
   export MENAGERIE_DEMO=${MENAGERIE_DEMO:-e2e}
-  if [ "$MENAGERIE_DEMO" != e2e ]; then return; fi
+  if [ "$MENAGERIE_DEMO" != e2e ]; then
+    timed "The demo's page and operators" "$LOCAL/demo.sh" settled
+    return
+  fi
   timed "Demo, with its build" own_demo up
   timed "Its operators' ensembles" own_demo settled
 }
