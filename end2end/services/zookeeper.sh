@@ -10,12 +10,13 @@ PATH=$BIN:$PATH
 home_of() { echo "$MENAGERIE_CACHE/zookeeper/$1"; }
 
 # server VERSION CONFIG [JVM_FLAG...]: replaces this shell with the server. The flags favour a quick start over throughput.
+# Like the tests' Postgres and etcd it skips fsync: a killed process loses nothing by that.
 server() {
   local home class_path
   home=$(home_of "$1")
   class_path=$(printf '%s:' "$home"/lib/*.jar)
   exec java -Xmx160m -Xss512k -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData \
-    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseTransparentHugePages \
+    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseTransparentHugePages -Dzookeeper.forceSync=no \
     -Dlogback.configurationFile="$LOCAL/images/logback.xml" "${@:3}" -cp "${class_path%:}" org.apache.zookeeper.server.quorum.QuorumPeerMain "$2"
 }
 
