@@ -30,6 +30,9 @@ pub(super) fn documented(document: OpenApi, handler: BoxedHandler) -> UtoipaMeth
             (MethodFilter::PUT, &item.put),
             (MethodFilter::PATCH, &item.patch),
             (MethodFilter::DELETE, &item.delete),
+            (MethodFilter::HEAD, &item.head),
+            (MethodFilter::OPTIONS, &item.options),
+            (MethodFilter::TRACE, &item.trace),
         ];
         for (method, _) in operations.into_iter().filter(|(_, operation)| operation.is_some()) {
             router = router.on(method, handler.clone());
