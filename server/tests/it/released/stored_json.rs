@@ -48,6 +48,8 @@ const FORMATS: [(&str, RoundTrip); 12] = [
     ("znode-usage", round_trip::<Usage>),
 ];
 
+const BACKUP_STATES: [BackupState; 3] = [BackupState::Running, BackupState::Done, BackupState::Failed { why: String::new() }];
+
 struct Sample {
     /// The file and the line.
     origin: String,
@@ -109,6 +111,20 @@ fn names(whole: &Value, pointer: &str) -> Vec<Name> {
     }
 }
 
+/// Reads an enum's variants from serde's error for one that is called `?`.
+fn expected_variants(error: &str) -> Option<Vec<String>> {
+    Some(error.strip_prefix("unknown variant `?`")?.split('`').skip(1).step_by(2).map(str::to_owned).collect())
+}
+
+/// Lists the variants of an enum that a list of its values lacks.
+fn missing_variants<T: Serialize + DeserializeOwned>(list: &[T]) -> Vec<String> {
+    let error = T::deserialize(json!("?")).err().unwrap();
+    let mut variants = expected_variants(&error.to_string()).unwrap();
+    let values: Vec<_> = list.iter().map(|value| json!(value)).collect();
+    variants.retain(|variant| !values.iter().any(|value| value == variant || value.get(variant).is_some()));
+    variants
+}
+
 /// Lists the variants that no sample has, of every enum that a sample has.
 ///
 /// Serde's error for an unknown variant lists the known ones. So replacing each name by `?` finds the enums, however they are tagged or nested.
@@ -117,8 +133,7 @@ fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
     for sample in samples {
         let error_of = |value: &Value| (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default();
         for name in names(&sample.value, &sample.pointer) {
-            if let Some(expected) = error_of(&name.without).strip_prefix("unknown variant `?`") {
-                let variants = expected.split('`').skip(1).step_by(2).map(str::to_owned).collect();
+            if let Some(variants) = expected_variants(&error_of(&name.without)) {
                 // Tells `Intent` from `ActionKind`, which have the same variants.
                 let is_tag = error_of(&replaced(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
                 covered.entry((variants, is_tag)).or_default().insert(name.text);
@@ -166,6 +181,27 @@ fn every_stored_field_has_a_sample() {
     assert_eq!(written.difference(&known).collect::<Vec<_>>(), [""; 0], "add a line with each to tests/golden/stored");
 }
 
+/// The next test sees only what these lists have, and so do the `from_key` functions.
+#[test]
+fn lists_of_stored_words_have_every_variant() {
+    let missing = [
+        missing_variants(&AccountKind::ALL),
+        missing_variants(&ActionKind::ALL),
+        missing_variants(&AuditResult::ALL),
+        missing_variants(&BACKUP_STATES),
+        missing_variants(&Metric::ALL),
+        missing_variants(&OperationState::ALL),
+        missing_variants(&OperationWish::ALL),
+        missing_variants(&Role::ALL),
+        missing_variants(&Scheme::ALL),
+        missing_variants(&Verb::ALL),
+    ];
+    assert_eq!(missing.concat(), [""; 0]);
+    // These two are only shown, and never stored.
+    assert_eq!(missing_variants(&AuditAction::ALL), ["unreadable"]);
+    assert_eq!(missing_variants(&ROLES), ["Planned"]);
+}
+
 #[test]
 fn words_and_numbers_in_columns_are_the_released_ones() {
     let mut today = BTreeSet::new();
@@ -173,7 +209,7 @@ fn words_and_numbers_in_columns_are_the_released_ones() {
     add("account.kind", &AccountKind::ALL.map(AccountKind::key));
     add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
     add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
-    add("backup.state", &[BackupState::Running, BackupState::Done, BackupState::Failed { why: String::new() }].map(|state| state.key()));
+    add("backup.state", &BACKUP_STATES.map(|state| state.key()));
     add("operation.action", &ActionKind::ALL.map(ActionKind::key));
     add("operation.state", &OperationState::ALL.map(OperationState::key));
     add("operation.wish", &OperationWish::ALL.map(OperationWish::key));
