@@ -69,12 +69,15 @@ impl Store {
     /// Returns the link that has a secret, unless it has ended.
     pub async fn linked_ensemble(&self, hash: &[u8], now: Timestamp) -> Result<Option<LinkTarget>> {
         let row = sqlx::query!(
-            "select written_at, ensemble, ensemble_uid from status_link where hash = $1 and ends_at > $2",
+            "select id, written_at, ensemble, ensemble_uid from status_link where hash = $1 and ends_at > $2",
             hash,
             now.to_datetime()
         );
         let Some(row) = ask("read a status link", row.fetch_optional(&self.pool)).await? else { return Ok(None) };
-        let Ok(Scope::Ensemble(ensemble)) = row.ensemble.parse() else { return Ok(None) };
+        let Ok(Scope::Ensemble(ensemble)) = row.ensemble.parse() else {
+            self.unreadable.record("status_link", row.id, "it names no ensemble");
+            return Ok(None);
+        };
         Ok(Some(LinkTarget { written_at: row.written_at.into(), ensemble, uid: row.ensemble_uid }))
     }
 
