@@ -191,6 +191,22 @@ async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
 }
 
 #[tokio::test]
+async fn unknown_control_request_pauses_the_operation() {
+    let db = TestDatabase::new().await;
+    let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
+    db.store.lease_next("older", at(1), LEASE, &here()).await.unwrap().unwrap();
+    let newer_schema = "alter table operation drop constraint operation_wish_check; update operation set wish = 'roll_back'";
+    sqlx::raw_sql(newer_schema).execute(&db.pool).await.unwrap();
+
+    assert_eq!(db.store.renew_lease(&id, "older", LEASE).await.unwrap(), Lease::Held { wish: Some(OperationWish::Pause) });
+    db.store.pause_operation(&id, "older", None).await.unwrap();
+    let request: String = sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
+    assert_eq!(request, "roll_back");
+    assert!(db.store.find_operation(&id).await.is_err());
+    assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
+}
+
+#[tokio::test]
 async fn a_renewed_lease_holds_and_one_given_back_is_free_at_once() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();

@@ -73,7 +73,7 @@ impl Store {
             lease_for.as_secs_f64(),
         );
         let renewed = ask("renew the lease of an operation", renewed.fetch_optional(&self.pool)).await?;
-        Ok(renewed.map_or(Lease::Lost, |row| held(row.wish)))
+        Ok(renewed.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
     /// Keeps what is known so far.
@@ -93,7 +93,7 @@ impl Store {
             i32::from(progress.elections),
         );
         let saved = ask("save the progress of an operation", saved.fetch_optional(&self.pool)).await?;
-        Ok(saved.map_or(Lease::Lost, |row| held(row.wish)))
+        Ok(saved.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
     /// Stops between two steps: a person asked for it (`trouble` is `None`), or a guard no longer passes. Ends the lease and the wish.
@@ -109,7 +109,7 @@ impl Store {
             trouble.map(Json) as _,
         );
         let paused = ask("pause an operation", paused.fetch_optional(&self.pool)).await?;
-        Ok(paused.map_or(Lease::Lost, |row| held(row.wish)))
+        Ok(paused.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
     /// Gives a running operation back at once, when the panel stops: the next engine need not wait for the lease to run out.
@@ -124,8 +124,9 @@ impl Store {
     }
 }
 
-fn held(wish: Option<String>) -> Lease {
-    Lease::Held { wish: wish.as_deref().and_then(OperationWish::from_key) }
+/// Treats an unknown request as one to pause, because it may be meant to stop the operation. It stays in the row.
+fn held(store: &Store, id: Uuid, request: Option<String>) -> Lease {
+    Lease::Held { wish: request.map(|key| record::parse_control_request(store, id, key).unwrap_or(OperationWish::Pause)) }
 }
 
 pub(super) fn uuid(id: &OperationId) -> Option<Uuid> {

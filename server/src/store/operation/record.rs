@@ -99,20 +99,23 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         store.unreadable.record("operation", id, error);
         return Err(Error::Unreadable { what: "an operation", value: id.to_string() });
     }
-    found?.map(|(listed, details)| Ok(operation(store.read_operation_row(listed)?, details))).transpose()
-}
-
-fn operation(row: OperationRow, details: Details) -> Operation {
-    Operation {
-        row,
+    let Some((listed, details)) = found? else { return Ok(None) };
+    Ok(Some(Operation {
+        row: store.read_operation_row(listed)?,
         reason: details.reason,
         request_id: details.request_id,
         plan: details.plan.0,
         steps: details.steps.0,
-        wish: details.wish.as_deref().and_then(OperationWish::from_key),
+        wish: details.wish.map(|key| parse_control_request(store, id, key)).transpose()?,
         trouble: details.trouble.map(|trouble| trouble.0),
         started_at: details.started_at.map(Timestamp::from),
         longest_leaderless_ms: details.longest_leaderless_ms.map(i64::unsigned_abs),
         elections: u16::try_from(details.elections).unwrap_or(u16::MAX),
-    }
+    }))
+}
+
+/// Parses a request to pause, continue or abort, and records the row if that fails.
+pub(super) fn parse_control_request(store: &Store, id: Uuid, key: String) -> Result<OperationWish> {
+    let request = OperationWish::from_key(&key).ok_or(Error::Unreadable { what: "a request to an operation", value: key });
+    store.unreadable.check("operation", id, request)
 }
