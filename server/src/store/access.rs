@@ -14,7 +14,7 @@ use app::model::{
 };
 use sqlx::types::Uuid;
 
-use super::{Error, Result};
+use super::{Error, Result, Store};
 
 /// A change of who may do what.
 #[derive(Clone, Debug)]
@@ -77,6 +77,14 @@ pub enum Changed {
     LastAdmin,
 }
 
+impl Store {
+    /// Parses an account's kind, and records the row if that fails.
+    fn account_kind(&self, id: Uuid, key: &str) -> Result<AccountKind> {
+        let kind = AccountKind::from_key(key).ok_or_else(|| Error::Unreadable { what: "a kind of account", value: key.to_owned() });
+        self.unreadable.check("account", id, kind)
+    }
+}
+
 /// A binding from its columns: role, cluster, namespace, ensemble, path.
 fn binding(role: String, within: [Option<String>; 3], path: Option<String>) -> Result<Binding> {
     let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
@@ -86,6 +94,7 @@ fn binding(role: String, within: [Option<String>; 3], path: Option<String>) -> R
     Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: ensembles.below(path) })
 }
 
-fn kind(key: &str) -> Result<AccountKind> {
-    AccountKind::from_key(key).ok_or_else(|| Error::Unreadable { what: "a kind of account", value: key.to_owned() })
+/// Names the table that a row of the view `account_role` comes from.
+fn role_table(group_name: Option<&str>) -> &'static str {
+    if group_name.is_some() { "group_rule" } else { "access_binding" }
 }

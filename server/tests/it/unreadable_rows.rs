@@ -10,7 +10,7 @@ use sqlx::Executor;
 
 use crate::support::{
     members::Members,
-    panel::{TestPanel, known, signed_in_to},
+    panel::{TestPanel, empty_namespace, known, signed_in_to},
     people::{program, somebody},
     postgres::TestDatabase,
 };
@@ -120,4 +120,35 @@ async fn aging_keeps_rows_that_it_cannot_read() {
     database.store.age_history(Clock.now()).await.unwrap();
     let kept: Vec<Vec<u8>> = sqlx::query_scalar("select packed from series where tier = 3").fetch_all(&database.pool).await.unwrap();
     assert_eq!(BTreeSet::from_iter(kept), BTreeSet::from(rows));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn revocations_take_effect_beside_unreadable_access_rows() {
+    let (panel, database) = signed_in_to(empty_namespace()).await;
+    let admin = program(&panel, "admin", "*").await;
+    let revoked = program(&panel, "viewer", "*").await;
+    let unreadable = program(&panel, "auditor", "*").await;
+    let mei = somebody(&panel, "mei", "operator", "*").await;
+    let li = somebody(&panel, "li", "viewer", "*").await;
+    let newer_schema = "alter table access_binding drop constraint role_binding_role_check;
+        alter table access_token drop constraint api_token_role_check;
+        alter table account drop constraint account_kind_check;
+        update access_binding set role = 'approver' where role = 'operator';
+        update access_token set role = 'approver' where role = 'auditor';
+        update account set kind = 'team', password_hash = null where name = 'li'";
+    execute(&database, newer_schema.into()).await;
+
+    let id: String = sqlx::query_scalar("select id::text from access_token where role = 'viewer'").fetch_one(&database.pool).await.unwrap();
+    assert_eq!(admin.ask("DELETE", &format!("/tokens/{id}")).send().await.unwrap().status(), 204);
+    panel.until("the revoked token is refused", async || revoked.get("/me").await.0 == 401).await;
+    assert_eq!(unreadable.get("/me").await.0, 401);
+    assert_eq!(li.get("/api/v1/me").await.status(), 401);
+    assert_eq!(mei.get("/api/v1/me").await.json::<Value>().await.unwrap()["verbs"], json!([]));
+
+    assert_eq!(admin.post(&format!("/people/{}/disable", mei.id.0), &json!({})).await.0, 204);
+    panel.until("the disabled account is refused", async || mei.get("/api/v1/me").await.status() == 401).await;
+    for list in ["/people", "/tokens"] {
+        assert_eq!(admin.get(list).await.0, 500, "{list} would look complete");
+    }
+    assert_eq!(counted(&panel), [r#"{table="access_binding"} 1"#, r#"{table="access_token"} 1"#, r#"{table="account"} 1"#]);
 }

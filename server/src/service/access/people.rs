@@ -50,7 +50,9 @@ impl Services {
     /// One account, with the bindings that whoever looks may know of.
     pub async fn get_person(&self, cx: &OpContext, id: &AccountId) -> Result<AccountRow> {
         cx.authorize_somewhere(Verb::Admin)?;
-        Ok(seen_by(self.account(id).await?.1, &cx.rights()))
+        let id = check::id(&id.0, AppError::NoAccount)?;
+        let row = self.store.account_row(id, self.clock.now()).await?.ok_or_else(|| no_account(id))?;
+        Ok(seen_by(row, &cx.rights()))
     }
 
     /// Adds an account. A person gets a password that is made here and answered once.
@@ -101,27 +103,28 @@ impl Services {
     /// Disables an account, or enables it again. What is so already is neither done nor recorded a second time.
     pub async fn set_disabled(&self, cx: &OpContext, id: &AccountId, disabled: bool) -> Result<()> {
         self.authorize_everything(cx)?;
-        let (account, row) = self.account(id).await?;
-        if row.disabled_at.is_some() == disabled {
+        let account = check::id(&id.0, AppError::NoAccount)?;
+        let (name, is_disabled) = self.store.account_status(account).await?.ok_or_else(|| no_account(account))?;
+        if is_disabled == disabled {
             return Ok(());
         }
         let (action, change) = match disabled {
             true => (AuditAction::DisableAccount, AccessChange::Disable { account }),
             false => (AuditAction::EnableAccount, AccessChange::Enable { account }),
         };
-        self.change_access(cx, action, &change, (None, Some(json!({ "account": row.name })))).await
+        self.change_access(cx, action, &change, (None, Some(json!({ "account": name })))).await
     }
 
     /// An account's id as Postgres has it, and its name.
     pub(super) async fn account_named(&self, id: &AccountId) -> Result<(Uuid, String)> {
-        self.account(id).await.map(|(id, row)| (id, row.name))
-    }
-
-    async fn account(&self, id: &AccountId) -> Result<(Uuid, AccountRow)> {
         let id = check::id(&id.0, AppError::NoAccount)?;
-        let row = self.store.account_row(id, self.clock.now()).await?;
-        row.map(|row| (id, row)).ok_or_else(|| Error::new(AppError::NoAccount, format!("could not find account {id}")))
+        let (name, _) = self.store.account_status(id).await?.ok_or_else(|| no_account(id))?;
+        Ok((id, name))
     }
+}
+
+fn no_account(id: Uuid) -> Error {
+    Error::new(AppError::NoAccount, format!("could not find account {id}"))
 }
 
 /// The bindings that whoever looks may know of.

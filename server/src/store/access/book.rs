@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use app::model::Timestamp;
 use sqlx::types::Uuid;
 
-use super::{binding, kind};
+use super::{binding, role_table};
 use crate::{
     context::{AccountEntry, Book, TokenEntry},
-    store::{Error, Result, Store, error::ask},
+    store::{Result, Store, error::ask},
 };
 
 impl Store {
@@ -19,17 +19,19 @@ impl Store {
     }
 
     /// The whole book. The revision is read first: what changes meanwhile moves it, and the book is read again.
+    ///
+    /// Rows that can't be read are left out, and so grant nothing. An error would keep the previous book in use, with all that was revoked since.
     pub async fn read_book(&self, now: Timestamp) -> Result<Book> {
         let revision = self.access_revision().await?;
         let mut accounts = self.book_accounts().await?;
         let bindings = sqlx::query!(
-            r#"select account as "account!", role as "role!", cluster, namespace, ensemble, path from account_role order by id"#
+            r#"select id as "id!", account as "account!", group_name, role as "role!", cluster, namespace, ensemble, path
+               from account_role order by id"#
         );
         for row in ask("read the role bindings", bindings.fetch_all(&self.pool)).await? {
             if let Some(account) = accounts.get_mut(&row.account) {
-                account
-                    .bindings
-                    .push(self.required("role_binding", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?);
+                let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+                account.bindings.extend(self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding).ok());
             }
         }
         Ok(Book { revision, accounts, tokens: self.book_tokens(now).await? })
@@ -38,9 +40,11 @@ impl Store {
     async fn book_accounts(&self) -> Result<HashMap<Uuid, AccountEntry>> {
         let rows = sqlx::query!("select id, name, kind from account where disabled_at is null");
         let rows = ask("read the accounts", rows.fetch_all(&self.pool)).await?;
-        let entry =
-            |name, key: &str| Ok::<_, Error>(AccountEntry { name, kind: self.required("account", kind(key))?, bindings: Vec::new() });
-        rows.into_iter().map(|row| Ok((row.id, entry(row.name, &row.kind)?))).collect()
+        let readable = rows.into_iter().filter_map(|row| {
+            let kind = self.account_kind(row.id, &row.kind).ok()?;
+            Some((row.id, AccountEntry { name: row.name, kind, bindings: Vec::new() }))
+        });
+        Ok(readable.collect())
     }
 
     async fn book_tokens(&self, now: Timestamp) -> Result<HashMap<[u8; 32], TokenEntry>> {
@@ -51,14 +55,16 @@ impl Store {
         );
         let mut tokens = HashMap::new();
         for row in ask("read the tokens", rows.fetch_all(&self.pool)).await? {
+            let limit = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            let Ok(limit) = self.unreadable.check("access_token", row.id, limit) else { continue };
+            let Ok(key) = self.unreadable.check("access_token", row.id, <[u8; 32]>::try_from(row.secret_hash.as_slice())) else { continue };
             let entry = TokenEntry {
                 id: row.id,
                 label: format!("{} {}…", row.name, row.hint),
                 account: row.account,
-                limit: self.required("api_token", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?,
+                limit,
                 expires_at: row.expires_at.into(),
             };
-            let key = row.secret_hash.try_into().map_err(|_| Error::Unreadable { what: "a token's hash", value: row.id.to_string() })?;
             tokens.insert(key, entry);
         }
         Ok(tokens)

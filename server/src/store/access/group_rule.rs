@@ -17,10 +17,11 @@ impl Store {
         );
         let rows = ask("read the rules for groups", rows.fetch_all(&self.pool)).await?;
         let read = rows.into_iter().map(|row| {
+            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(GroupRule {
                 id: GroupRuleId(row.id.to_string()),
                 group: row.group_name,
-                binding: self.required("group_rule", binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path))?,
+                binding: self.unreadable.check("group_rule", row.id, binding)?,
                 in_force: row.in_force,
                 removable: false,
             })

@@ -8,7 +8,7 @@ use app::model::{
 };
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
-use super::{binding, kind};
+use super::{binding, role_table};
 use crate::store::{Error, Result, Store, error::ask, storable};
 
 /// Accounts on a page.
@@ -62,11 +62,19 @@ impl Store {
         Ok(self.with_bindings(row.into_iter().collect()).await?.pop())
     }
 
+    /// Returns an account's name and whether it is disabled. Unlike [`Self::account_row`], this works if its roles can't be read.
+    pub async fn account_status(&self, id: Uuid) -> Result<Option<(String, bool)>> {
+        let row = sqlx::query!("select name, disabled_at from account where id = $1", id);
+        Ok(ask("read an account", row.fetch_optional(&self.pool)).await?.map(|row| (row.name, row.disabled_at.is_some())))
+    }
+
     /// One binding, and whose it is.
     pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, app::model::access::Binding)>> {
         let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
         let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;
-        row.map(|row| Ok((row.account, binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?))).transpose()
+        let Some(row) = row else { return Ok(None) };
+        let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+        Ok(Some((row.account, self.unreadable.check("access_binding", id, binding)?)))
     }
 
     async fn with_bindings(&self, rows: Vec<ListedAccount>) -> Result<Vec<AccountRow>> {
@@ -78,10 +86,10 @@ impl Store {
         );
         let mut of: HashMap<Uuid, Vec<BindingRow>> = HashMap::new();
         for row in ask("read role bindings", bindings.fetch_all(&self.pool)).await? {
-            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?;
+            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             of.entry(row.account).or_default().push(BindingRow {
                 id: BindingId(row.id.to_string()),
-                binding,
+                binding: self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding)?,
                 group: row.group_name,
                 removable: false,
             });
@@ -91,7 +99,7 @@ impl Store {
                 bindings: of.remove(&row.id).unwrap_or_default(),
                 id: AccountId(row.id.to_string()),
                 name: row.name,
-                kind: kind(&row.kind)?,
+                kind: self.account_kind(row.id, &row.kind)?,
                 disabled_at: row.disabled_at.map(Timestamp::from),
                 seen_at: row.seen_at.map(Timestamp::from),
                 sessions: row.sessions as u32,

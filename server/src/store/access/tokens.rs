@@ -29,13 +29,14 @@ impl Store {
         );
         let rows = ask("read the tokens", rows.fetch_all(&self.pool)).await?;
         let read = rows.into_iter().map(|row| {
+            let limit = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(TokenRow {
                 id: TokenId(row.id.to_string()),
                 name: row.name,
                 hint: row.hint,
                 account: AccountId(row.account.to_string()),
                 account_name: row.account_name,
-                limit: binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path)?,
+                limit: self.unreadable.check("access_token", row.id, limit)?,
                 created_at: row.created_at.into(),
                 expires_at: row.expires_at.into(),
                 revoked_at: row.revoked_at.map(Timestamp::from),
