@@ -24,7 +24,8 @@ up() {
   local began=$EPOCHREALTIME
   # An earlier run may still be working in the background, and would restart the server.
   stop rest
-  stop page
+  # Not stopped, because it may be installing packages.
+  if runs page; then step "The page, which an earlier run began" wait_for_page; fi
   if [ -z "${KUBECONFIG:-}" ]; then ready_for_node; else ready_for_panel; fi
   if [ -z "${KUBECONFIG:-}" ]; then
     # The last crates keep only one core busy, so the clusters start beside them.
@@ -62,6 +63,7 @@ page() {
   "$LOCAL/wasm.sh"
   "$REPO/frontend/build.sh" dev
 }
+wait_for_page() { while runs page; do sleep 1; done; }
 
 # Each cluster's ensembles are asked for as soon as it answers, and start while the other is made.
 clusters() {
@@ -82,7 +84,7 @@ panel_parts() {
 # rest: what nobody has to wait for. Pages work without their scripts, and the panel shows how the operators' ensembles come.
 rest() {
   if ! serves_scripts; then
-    while runs page; do sleep 1; done
+    wait_for_page
     scripts || { tail -n 20 "$RUN/page.log"; return 1; }
     panel
   fi
