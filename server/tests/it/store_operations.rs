@@ -199,10 +199,13 @@ async fn unknown_control_request_pauses_the_operation() {
     sqlx::raw_sql(newer_schema).execute(&db.pool).await.unwrap();
 
     assert_eq!(db.store.renew_lease(&id, "older", LEASE).await.unwrap(), Lease::Held { wish: Some(OperationWish::Pause) });
-    db.store.pause_operation(&id, "older", None).await.unwrap();
+    db.store.release_lease(&id, "older").await.unwrap();
+    let resumed = db.store.lease_next("next", at(2), LEASE, &here()).await.unwrap().expect("it may be at an unsafe step");
+    assert_eq!(resumed.wish, Some(OperationWish::Pause));
+    db.store.pause_operation(&id, "next", None).await.unwrap();
     let request: String = sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
     assert_eq!(request, "roll_back");
-    assert!(db.store.find_operation(&id).await.is_err());
+    assert!(db.store.lease_next("next", at(3), LEASE, &here()).await.unwrap().is_none());
     assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
 }
 

@@ -4,10 +4,7 @@
 
 use std::time::Duration;
 
-use app::model::{
-    Operation, OperationId, Timestamp,
-    operation::{OperationWish, Trouble},
-};
+use app::model::{Operation, OperationId, Timestamp, operation::Trouble};
 use sqlx::types::{Json, Uuid};
 
 use super::{Lease, Progress, record};
@@ -124,9 +121,8 @@ impl Store {
     }
 }
 
-/// Treats an unknown request as one to pause, because it may be meant to stop the operation. It stays in the row.
 fn held(store: &Store, id: Uuid, request: Option<String>) -> Lease {
-    Lease::Held { wish: request.map(|key| record::parse_control_request(store, id, key).unwrap_or(OperationWish::Pause)) }
+    Lease::Held { wish: request.map(|key| record::parse_control_request(store, id, &key)) }
 }
 
 pub(super) fn uuid(id: &OperationId) -> Option<Uuid> {

@@ -106,7 +106,7 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         request_id: details.request_id,
         plan: details.plan.0,
         steps: details.steps.0,
-        wish: details.wish.map(|key| parse_control_request(store, id, key)).transpose()?,
+        wish: details.wish.map(|key| parse_control_request(store, id, &key)),
         trouble: details.trouble.map(|trouble| trouble.0),
         started_at: details.started_at.map(Timestamp::from),
         longest_leaderless_ms: details.longest_leaderless_ms.map(i64::unsigned_abs),
@@ -114,8 +114,13 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
     }))
 }
 
-/// Parses a request to pause, continue or abort, and records the row if that fails.
-pub(super) fn parse_control_request(store: &Store, id: Uuid, key: String) -> Result<OperationWish> {
-    let request = OperationWish::from_key(&key).ok_or(Error::Unreadable { what: "a request to an operation", value: key });
-    store.unreadable.check("operation", id, request)
+/// Parses a request to pause, continue or abort.
+///
+/// An unknown one is recorded and counts as a pause, because it may be meant to stop the operation. After an error, no engine could lease
+/// the operation to bring it to a safe step.
+pub(super) fn parse_control_request(store: &Store, id: Uuid, key: &str) -> OperationWish {
+    OperationWish::from_key(key).unwrap_or_else(|| {
+        store.unreadable.record("operation", id, format_args!("unknown request {key:?}"));
+        OperationWish::Pause
+    })
 }
