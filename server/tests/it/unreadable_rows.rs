@@ -2,13 +2,14 @@
 
 use std::{collections::BTreeSet, io::Write};
 
-use app::model::{EnsembleName, timestamp::HOUR};
+use app::model::{EnsembleName, access::GroupRuleId, timestamp::HOUR};
 use flate2::{Compression, write::DeflateEncoder};
 use serde_json::{Value, json};
 use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
 
 use crate::support::{
+    actor,
     members::Members,
     panel::{TestPanel, empty_namespace, known, signed_in_to},
     people::{program, somebody},
@@ -151,4 +152,34 @@ async fn revocations_take_effect_beside_unreadable_access_rows() {
         assert_eq!(admin.get(list).await.0, 500, "{list} would look complete");
     }
     assert_eq!(counted(&panel), [r#"{table="access_binding"} 1"#, r#"{table="access_token"} 1"#, r#"{table="account"} 1"#]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn group_rule_is_removed_beside_an_unreadable_one() {
+    let (panel, database) = signed_in_to(empty_namespace()).await;
+    let id = uuid::Uuid::now_v7();
+    let newer_schema = format!(
+        "alter table group_rule drop constraint group_rule_role_check;
+         insert into group_rule (id, group_name, role, in_force, created_at)
+         values ('{id}', 'ops', 'admin', true, now()), (gen_random_uuid(), 'ops', 'approver', true, now())"
+    );
+    execute(&database, newer_schema).await;
+
+    panel.panel.services.remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
+    let roles: Vec<String> = sqlx::query_scalar("select role from group_rule").fetch_all(&database.pool).await.unwrap();
+    assert_eq!(roles, ["approver"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unreadable_account_does_not_count_as_the_last_administrator() {
+    let (panel, database) = signed_in_to(empty_namespace()).await;
+    let admin = program(&panel, "admin", "*").await;
+    somebody(&panel, "li", "admin", "*").await;
+    let newer_schema = "alter table account drop constraint account_kind_check, drop constraint account_password_is_a_persons;
+        update account set kind = 'team' where name = 'li'";
+    execute(&database, newer_schema.into()).await;
+
+    let id: String = sqlx::query_scalar("select id::text from account where name = 'admin'").fetch_one(&database.pool).await.unwrap();
+    assert_eq!(admin.post(&format!("/people/{id}/disable"), &json!({})).await.0, 409);
+    assert!(admin.can_view().await);
 }

@@ -97,7 +97,8 @@ async fn has_admin(tx: &mut PgConnection) -> sqlx::Result<bool> {
     sqlx::query_scalar!(
         r#"select exists(
              select 1 from access_binding b join account a on a.id = b.account
-             where b.role = 'admin' and b.cluster is null and b.path is null and a.password_hash is not null and a.disabled_at is null
+             where b.role = 'admin' and b.cluster is null and b.path is null
+               and a.kind = 'person' and a.password_hash is not null and a.disabled_at is null
            ) as "any!""#
     )
     .fetch_one(tx)

@@ -12,8 +12,19 @@ const PAGE: i64 = 50;
 impl Store {
     /// Every rule, by group.
     pub async fn group_rules(&self) -> Result<Vec<GroupRule>> {
+        self.select_group_rules(None).await
+    }
+
+    /// Returns one rule, even if others can't be read.
+    pub async fn group_rule(&self, id: Uuid) -> Result<Option<GroupRule>> {
+        Ok(self.select_group_rules(Some(id)).await?.pop())
+    }
+
+    async fn select_group_rules(&self, only: Option<Uuid>) -> Result<Vec<GroupRule>> {
         let rows = sqlx::query!(
-            "select id, group_name, role, cluster, namespace, ensemble, path, in_force from group_rule order by lower(group_name), id"
+            "select id, group_name, role, cluster, namespace, ensemble, path, in_force from group_rule
+             where $1::uuid is null or id = $1 order by lower(group_name), id",
+            only,
         );
         let rows = ask("read the rules for groups", rows.fetch_all(&self.pool)).await?;
         let read = rows.into_iter().map(|row| {
@@ -27,11 +38,6 @@ impl Store {
             })
         });
         read.collect()
-    }
-
-    /// One rule.
-    pub async fn group_rule(&self, id: Uuid) -> Result<Option<GroupRule>> {
-        Ok(self.group_rules().await?.into_iter().find(|rule| rule.id.0 == id.to_string()))
     }
 
     /// Who came in by the company's sign-in, the last ones first, and how many match.
