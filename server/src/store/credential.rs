@@ -22,7 +22,9 @@ pub struct Sealed {
 }
 
 impl Store {
-    /// Every credential, the widest first.
+    /// Lists the readable credentials, widest scope first.
+    ///
+    /// An unreadable row is recorded and skipped. An error would keep the cache stale, and with it removed credentials in use.
     pub async fn credentials(&self) -> Result<Vec<Sealed>> {
         let rows = sqlx::query!(
             "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed, confirmed_uids, confirmed_before from zookeeper_credential
@@ -46,7 +48,7 @@ impl Store {
                 confirmed_before: row.confirmed_before.map(Into::into),
             })
         });
-        self.all_or_error("zookeeper_credential", read)
+        Ok(read.filter_map(|row| self.required("zookeeper_credential", row).ok()).collect())
     }
 
     /// Keeps a credential and records it, or neither. The one of the same name there is replaced, with its password.

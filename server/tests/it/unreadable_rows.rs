@@ -9,7 +9,7 @@ use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
 
 use crate::support::{
-    actor,
+    actor, credentials,
     members::Members,
     panel::{TestPanel, empty_namespace, known, signed_in_to},
     people::{program, somebody},
@@ -182,4 +182,19 @@ async fn unreadable_account_does_not_count_as_the_last_administrator() {
     let id: String = sqlx::query_scalar("select id::text from account where name = 'admin'").fetch_one(&database.pool).await.unwrap();
     assert_eq!(admin.post(&format!("/people/{id}/disable"), &json!({})).await.0, 409);
     assert!(admin.can_view().await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn credential_is_removed_beside_an_unreadable_one() {
+    let (panel, database) = signed_in_to(empty_namespace()).await;
+    let admin = program(&panel, "admin", "*").await;
+    let id = credentials::add(&admin, json!({ "kind": "super", "scope": "*", "usedFor": "admin" })).await;
+    let newer_schema = "alter table zookeeper_credential drop constraint zookeeper_credential_scheme_check;
+        insert into zookeeper_credential (id, scheme, username, used_for, sealed, created_at)
+        values (gen_random_uuid(), 'kerberos', 'app', 'admin', 'x', now())";
+    execute(&database, newer_schema.into()).await;
+
+    assert_eq!(admin.ask("DELETE", &format!("/credentials/{id}")).send().await.unwrap().status(), 204);
+    assert!(panel.panel.services.credentials.known().is_empty());
+    assert_eq!(counted(&panel), [r#"{table="zookeeper_credential"} 1"#]);
 }
