@@ -1,23 +1,16 @@
 //! Why something could not be done, as kinds that a person can act on. Causes stay in the log under the request id.
 
-mod unread;
-
-use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
 use serde::{Deserialize, Serialize};
 
-pub use self::unread::UnreadError;
-use crate::{
-    model::{
-        EnsembleName, OperationId, Permission,
-        access::{TlsFault, Verb},
-        backup::BackupObstacle,
-        create::{Field, FieldFault},
-        package::{PackageFault, PackageObstacle, operator::OperatorObstacle},
-        plan::GuardFact,
-        znode::{PathFault, ZnodePath},
-        znode_change::ZnodeObstacle,
-    },
-    server_fns::JsonText,
+use crate::model::{
+    EnsembleName, OperationId, Permission,
+    access::{TlsFault, Verb},
+    backup::BackupObstacle,
+    create::{Field, FieldFault},
+    package::{PackageFault, PackageObstacle, operator::OperatorObstacle},
+    plan::GuardFact,
+    znode::{PathFault, ZnodePath},
+    znode_change::ZnodeObstacle,
 };
 
 /// An error for a person. The words stand in the catalogue. What only a confirmed plan is refused for leads back to its page by an address
@@ -91,16 +84,16 @@ pub enum AppError {
     /// An operation holds the ensemble.
     Busy { operation: OperationId },
     /// A guard blocks.
-    #[cfg_attr(not(feature = "ssr"), serde(skip_deserializing))]
+    #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     Blocked { fact: Box<GuardFact> },
     /// A package cannot be published as it is.
-    #[cfg_attr(not(feature = "ssr"), serde(skip_deserializing))]
+    #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     PackageFaults { faults: Vec<PackageFault> },
     /// A package cannot be changed so.
-    #[cfg_attr(not(feature = "ssr"), serde(skip_deserializing))]
+    #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     PackageBlocked { obstacle: PackageObstacle },
     /// A MiddlewareOperator cannot be changed so.
-    #[cfg_attr(not(feature = "ssr"), serde(skip_deserializing))]
+    #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     OperatorBlocked { obstacle: OperatorObstacle },
     /// OpenSaola did not do what it was asked for, in its own words.
     PlatformRefused { said: String },
@@ -321,22 +314,5 @@ impl AppError {
             AppError::TooLarge => "too_large",
             AppError::Internal { .. } => "internal",
         }
-    }
-}
-
-/// What the framework has to say about a call is never ours to show; a browser without an answer says so.
-impl FromServerFnError for AppError {
-    type Encoder = JsonText;
-
-    fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
-        let kind = match error {
-            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => AppError::Unreachable,
-            ServerFnErrorErr::Args(_) | ServerFnErrorErr::MissingArg(_) | ServerFnErrorErr::Deserialization(_) => AppError::BadRequest,
-            _ => AppError::Internal { request_id: String::new() },
-        };
-        // The framework answers 500 to a call that it cannot read; the kind knows better.
-        #[cfg(feature = "ssr")]
-        crate::backend::say_status(Some(kind.status()));
-        kind
     }
 }

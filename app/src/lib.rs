@@ -4,16 +4,16 @@
 #![recursion_limit = "512"]
 
 mod app;
-#[cfg(feature = "ssr")]
-pub mod backend;
 pub mod error;
 mod layout;
 pub mod model;
 mod on_demand;
 mod pages;
 mod parts;
+#[cfg(feature = "ssr")]
+pub mod response;
 pub mod routes;
-mod server_fns;
+pub mod server_fns;
 #[cfg(feature = "ssr")]
 pub mod shell;
 mod state;

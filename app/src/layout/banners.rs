@@ -3,10 +3,9 @@
 use leptos::prelude::*;
 
 use crate::{
-    error::UnreadError,
     model::{Viewer, what_if::WhatIfQuery},
     routes,
-    server_fns::Asked,
+    server_fns::{Asked, UnreadError},
     state::{here, use_clock, use_live},
     ui::{Note, Shape, awaited, drawn, erased},
     words::words,

@@ -8,10 +8,9 @@ use leptos::prelude::*;
 use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
-    error::UnreadError,
     model::{Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, page::OperationQuery},
     routes,
-    server_fns::Asked,
+    server_fns::{Asked, UnreadError},
     state::{Theme, here, use_live, use_theme},
     ui::{Icon, IconName, Kept, awaited, drawn, erased, kept},
     words::{Language, language, number::thousands, words},

@@ -22,7 +22,7 @@ pub fn use_returned() -> Memo<Returned> {
     #[cfg(feature = "ssr")]
     returned.with_untracked(|returned| {
         if (crate::words::words().problem.returned)(returned).is_some() {
-            crate::backend::say_status(returned.status());
+            crate::response::say_status(returned.status());
         }
     });
     returned

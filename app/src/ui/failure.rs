@@ -3,11 +3,7 @@
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
 
 use super::{NotLoaded, Problem, erased};
-use crate::{
-    error::{AppError, UnreadError},
-    on_demand::on_demand,
-    words::load_for_pages,
-};
+use crate::{error::AppError, on_demand::on_demand, server_fns::UnreadError, words::load_for_pages};
 
 /// An error that can stand in place of a page.
 pub trait Failure: Clone + Send + Sync + 'static {

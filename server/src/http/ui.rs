@@ -7,9 +7,9 @@ use std::sync::{Arc, OnceLock};
 
 use app::{
     App, Company,
-    backend::BackendHandle,
     error::AppError,
     model::{access::Fresh, package::Reviewed, page::ImportFound},
+    server_fns::BackendHandle,
     shell::{Scripts, shell},
 };
 use axum::{
@@ -22,10 +22,10 @@ use axum::{
 };
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
+use signed::Signed;
 
 use super::{AppState, forms::Attempt, language, problem::problem};
 use crate::context::OpContext;
-use signed::Signed;
 
 /// Every page but the sign-in page, and the server functions that pages call.
 pub fn pages(state: &AppState) -> Router<AppState> {
@@ -62,7 +62,7 @@ fn handle(state: &AppState, request: &Request) -> BackendHandle {
     let import = request.extensions().get::<ImportFound>().cloned();
     let attempt = request.extensions().get::<Attempt>().cloned();
     BackendHandle(cx.map(|cx| {
-        Arc::new(Signed { services: state.services.clone(), cx, fresh, reviewed, import, attempt }) as Arc<dyn app::backend::Backend>
+        Arc::new(Signed { services: state.services.clone(), cx, fresh, reviewed, import, attempt }) as Arc<dyn app::server_fns::Backend>
     }))
 }
 

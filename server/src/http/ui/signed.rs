@@ -3,10 +3,9 @@
 use std::{sync::Arc, time::Duration};
 
 use app::{
-    backend::Backend,
     error::AppError,
     model::{
-        EnsembleName, EnsemblePage, OperationId, Shared, Viewer,
+        EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
         access::{CompanyPage, CompanyQuery, CredentialsPage, Fresh, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
         alerts::{AlertsPage, ReceiversPage, RulesPage},
         audit::{AuditPage, AuditQuery},
@@ -32,9 +31,12 @@ use app::{
         setting::ConfigureForm,
         status_link::StatusLinksPage,
         what_if::{WhatIfPage, WhatIfQuery},
-        znode::ZnodeQuery,
+        znode::{ZnodePath, ZnodeQuery, pasted},
         znode_change::{ZnodeDeed, ZnodeForm},
     },
+    response::say_status,
+    routes,
+    server_fns::Backend,
 };
 use async_trait::async_trait;
 use tokio::time::sleep;
@@ -101,6 +103,16 @@ impl Backend for Signed {
         self.told(self.services.get_ensemble(&self.cx, &name).await)
     }
     async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError> {
+        // The path field also takes text that contains a path, and text to search for.
+        let redirect = match pasted(ZnodePath::asked(&query.path)) {
+            Some(path) => (path.as_str() != ZnodePath::asked(&query.path)).then(|| routes::znode(&name, path.as_str())),
+            None if query.path.starts_with('/') => None,
+            None => Some(routes::find_znodes(&name, &FindQuery { text: query.path.clone(), ..FindQuery::default() })),
+        };
+        if let Some(address) = redirect {
+            leptos_axum::redirect(&address.to_string());
+            return Err(AppError::NoPage);
+        }
         self.told(self.services.open_znode(&self.cx, &name, &query).await)
     }
     async fn list_clients(&self, name: EnsembleName) -> Result<Clients, AppError> {
@@ -142,6 +154,7 @@ impl Backend for Signed {
             None => (form, None),
         };
         let page = self.told(self.services.plan_znode_change(&self.cx, &name, (deed, form), problem.as_ref()).await)?;
+        say_status(problem.as_ref().map(AppError::status));
         Ok((page, problem))
     }
     async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
@@ -182,8 +195,26 @@ impl Backend for Signed {
         let name = EnsembleName::new(query.cluster, query.namespace, query.name);
         self.told(self.services.plan_object(&self.cx, &name, deed))
     }
-    async fn plan(&self, name: EnsembleName, intent: Intent) -> Result<Plan, AppError> {
-        self.told(self.services.plan(&self.cx, &name, &intent).await)
+    async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Delete { volumes }).await)
+    }
+    async fn plan_stop(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Stop).await)
+    }
+    async fn plan_start(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Start).await)
+    }
+    async fn plan_repair(&self, name: EnsembleName) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Repair).await)
+    }
+    async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)
+    }
+    async fn plan_scale(&self, name: EnsembleName, to: u16) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Scale { to }).await)
+    }
+    async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
+        self.told(self.services.plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
     }
     async fn get_restart(&self, name: EnsembleName, by: RestartBy) -> Result<RestartPage, AppError> {
         self.told(self.services.get_restart(&self.cx, &name, by).await)

@@ -1,0 +1,75 @@
+//! The errors of server functions.
+
+use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
+use serde::{Deserialize, Serialize};
+
+use super::{json, told::JsonText};
+use crate::error::AppError;
+
+/// An [`AppError`] as unparsed JSON. The parser is large, so the fleet page downloads it only when an error occurs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{0}")]
+pub struct UnreadError(String);
+
+impl UnreadError {
+    /// What cannot be read is ours to mend.
+    pub fn read(&self) -> AppError {
+        json::read(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
+    }
+}
+
+impl From<AppError> for UnreadError {
+    fn from(error: AppError) -> Self {
+        Self(serde_json::to_string(&error).unwrap_or_default())
+    }
+}
+
+/// A wrapper that implements Leptos' error trait, so that the model needn't depend on Leptos.
+#[derive(Debug, Serialize, Deserialize, thiserror::Error)]
+#[serde(transparent)]
+#[error("{0}")]
+pub struct CallError<E>(pub E);
+
+/// What the framework has to say about a call is never ours to show; a browser without an answer says so.
+impl FromServerFnError for CallError<AppError> {
+    type Encoder = JsonText;
+
+    fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
+        let kind = match error {
+            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => AppError::Unreachable,
+            ServerFnErrorErr::Args(_) | ServerFnErrorErr::MissingArg(_) | ServerFnErrorErr::Deserialization(_) => AppError::BadRequest,
+            _ => AppError::Internal { request_id: String::new() },
+        };
+        // The framework answers 500 to a call that it cannot read; the kind knows better.
+        #[cfg(feature = "ssr")]
+        crate::response::say_status(Some(kind.status()));
+        Self(kind)
+    }
+}
+
+impl FromServerFnError for CallError<UnreadError> {
+    type Encoder = JsonText;
+
+    fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
+        match error {
+            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => Self(UnreadError(r#""unreachable""#.into())),
+            error if cfg!(feature = "ssr") => Self(CallError::<AppError>::from_server_fn_error(error).0.into()),
+            _ => Self(UnreadError(String::new())),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_is_read_as_the_error_that_it_was() {
+        let error = AppError::Internal { request_id: "7 \"a\"".into() };
+        assert_eq!(UnreadError::from(error.clone()).read(), error);
+        assert_eq!(
+            CallError::<UnreadError>::from_server_fn_error(ServerFnErrorErr::Request("no answer".into())).0.read(),
+            AppError::Unreachable
+        );
+    }
+}
