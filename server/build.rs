@@ -58,7 +58,7 @@ fn has_target() -> Result<bool, Box<dyn Error>> {
 /// The page and its JavaScript, by a cargo of its own with a target folder of its own: the one that runs this holds the lock of the other.
 fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     let workspace = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
-    for part in ["app/src", "frontend/src", "Cargo.lock"] {
+    for part in ["app", "frontend/src", "Cargo.lock"] {
         println!("cargo:rerun-if-changed={}", workspace.join(part).display());
     }
     let (target, page) = (out.join("target"), out.join("page"));

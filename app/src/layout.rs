@@ -10,7 +10,10 @@ mod theme_switch;
 
 use leptos::prelude::*;
 use leptos_router::components::Outlet;
+use menagerie_model::fleet::FleetQuery;
+use menagerie_routes as routes;
 
+pub use self::language_switch::LanguageSwitch;
 use self::{
     banners::Banners,
     crumbs::Crumbs,
@@ -19,14 +22,11 @@ use self::{
     nav::Nav,
 };
 use crate::{
-    model::fleet::FleetQuery,
-    routes, server_fns,
-    state::{self, here, use_announcer},
+    i18n::words,
+    server_fns, state,
+    state::{here, use_announcer},
     ui::{Icon, IconName, drawn},
-    words::words,
 };
-
-pub use self::language_switch::LanguageSwitch;
 
 /// The product's mark and name.
 #[component]

@@ -4,21 +4,18 @@
 #![recursion_limit = "512"]
 
 mod app;
-pub mod error;
+mod i18n;
 mod layout;
-pub mod model;
 mod on_demand;
 mod pages;
 mod parts;
 #[cfg(feature = "ssr")]
 pub mod response;
-pub mod routes;
 pub mod server_fns;
 #[cfg(feature = "ssr")]
 pub mod shell;
 mod state;
 mod ui;
-pub mod words;
 
 pub use crate::app::App;
 #[cfg(feature = "ssr")]
@@ -27,8 +24,8 @@ pub use crate::state::Company;
 /// Brings the page in the browser to life, which is below this path. Without its words it stays as it came, and works as it does without scripts.
 #[cfg(feature = "hydrate")]
 pub async fn hydrate(base: String) -> bool {
-    routes::set_base(&base);
-    leptos::server_fn::client::set_server_url(routes::base());
+    menagerie_routes::set_base(&base);
+    leptos::server_fn::client::set_server_url(menagerie_routes::base());
     let shows_fleet = leptos::prelude::document().query_selector(".fleet-page").is_ok_and(|found| found.is_some());
     if !shows_fleet && ui::load_problems().await.is_none() {
         return false;

@@ -1,8 +1,7 @@
 //! The HTTP status of the page or server function that is being answered.
 
 use leptos::prelude::*;
-
-use crate::error::AppError;
+use menagerie_model::error::AppError;
 
 /// Sets the HTTP status of a failed read, unless the read has redirected.
 pub(crate) fn set_error_status(error: &AppError) {

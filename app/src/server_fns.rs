@@ -5,41 +5,53 @@ mod error;
 pub(crate) mod json;
 mod told;
 
+use menagerie_model::{
+    EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
+    access::{CompanyPage, CompanyQuery, CredentialsPage, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
+    action::{
+        create::CreateForm,
+        forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
+        pod_template::PodForm,
+        setting::ConfigureForm,
+    },
+    alert::page::{AlertsPage, ReceiversPage, RulesPage},
+    audit::{AuditPage, AuditQuery},
+    backup::page::BackupsPage,
+    ensemble::{
+        client::Clients,
+        log_page::{LogPage, LogQuery},
+        status_link::StatusLinksPage,
+        timeline::{TimelinePage, TimelineQuery},
+    },
+    error::AppError,
+    fleet::{
+        FleetPage, FleetQuery,
+        findings::FindingsPage,
+        objects::{ObjectPlan, ObjectQuery, ObjectsPage},
+        search::Found,
+        what_if::{WhatIfPage, WhatIfQuery},
+    },
+    kubernetes::manifest::{Manifest, ManifestQuery},
+    operation::page::{OperationPage, OperationQuery, OperationsPage},
+    package::{
+        PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
+        operator::{OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
+    },
+    plan::{Plan, RestartBy},
+    znode::{
+        ZnodeQuery,
+        change::ZnodeForm,
+        compare::{ComparePage, CompareQuery},
+        import::ImportPage,
+        page::{ZnodeChangePage, ZnodePage},
+        search::{FindPage, FindQuery},
+        usage_page::UsagePage,
+    },
+};
+
 use self::declare::reads;
 pub use self::error::UnreadError;
 pub(crate) use self::told::{Asked, ask};
-use crate::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
-        access::{CompanyPage, CompanyQuery, CredentialsPage, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
-        alerts::{AlertsPage, ReceiversPage, RulesPage},
-        audit::{AuditPage, AuditQuery},
-        client::Clients,
-        create::CreateForm,
-        findings::FindingsPage,
-        fleet::{FleetPage, FleetQuery},
-        manifest::{Manifest, ManifestQuery},
-        objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        package::{
-            PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
-            operator::{OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
-        },
-        page::{
-            BackupsPage, ComparePage, CompareQuery, ConfigurePage, CreatePage, FindPage, FindQuery, ImportPage, LogPage, LogQuery,
-            OperationPage, OperationQuery, OperationsPage, PodTemplatePage, RestartPage, TimelinePage, TimelineQuery, UpgradePage,
-            UsagePage, ZnodeChangePage, ZnodePage,
-        },
-        plan::{Plan, RestartBy},
-        pod_template::PodForm,
-        search::Found,
-        setting::ConfigureForm,
-        status_link::StatusLinksPage,
-        what_if::{WhatIfPage, WhatIfQuery},
-        znode::ZnodeQuery,
-        znode_change::ZnodeForm,
-    },
-};
 
 /// The request's backend, which the server puts into the Leptos context. `None` if no user is signed in.
 #[cfg(feature = "ssr")]

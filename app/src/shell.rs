@@ -4,8 +4,9 @@ use http::{HeaderValue, header};
 use leptos::{nonce::use_nonce, prelude::*};
 use leptos_axum::ResponseOptions;
 use leptos_meta::MetaTags;
+use menagerie_routes as routes;
 
-use crate::{App, routes, state, words::language};
+use crate::{App, i18n::language, state};
 
 /// Icons and marks, each once.
 const SPRITE: &str = include_str!("shell/sprite.svg");

@@ -27,8 +27,8 @@ seed_decoders() {
 # seed TARGET FOLDER
 seed() {
   case $1 in
-    paths) seed_from_literals "$2" app/src/model/state/znode/{path,pasted}.rs ;;
-    acls) seed_from_literals "$2" app/src/model/state/znode/acl.rs app/src/model/change/znode_change/acl_text.rs ;;
+    paths) seed_from_literals "$2" app/model/src/znode/{path,pasted}.rs ;;
+    acls) seed_from_literals "$2" app/model/src/znode/acl.rs app/model/src/znode/change/acl_text.rs ;;
     import_files)
       cp -r server/tests/samples/import/. "$2"
       gzip -dc "$2/zoonavigator-export.gz" >"$2/zoonavigator-export.json"

@@ -31,7 +31,7 @@ harm() {
 }
 
 # exhaustive: the ignored unit tests, which search millions of states. Optimized, in a profile of their own.
-exhaustive() { cargo test --profile exhaustive -p app --lib -- --ignored; }
+exhaustive() { cargo test --profile exhaustive -p menagerie-model --lib -- --ignored; }
 
 run_part() {
   case $1 in

@@ -1,6 +1,6 @@
 //! Time as a parameter: the only place that reads the wall clock.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use time::OffsetDateTime;
 
 /// The wall clock. Rules take a [`Timestamp`]; doors and tasks ask this.

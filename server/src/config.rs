@@ -16,17 +16,16 @@ mod toml_format;
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use app::model::{create::VersionOffer, znode::ZnodePath};
-use secrecy::SecretString;
-use serde::{Deserialize, Serialize};
-
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
 pub use backup::{AzureConfig, BackupConfig, BucketConfig, GcsConfig};
 pub use cargo_leptos::CargoLeptos;
 pub use check::ConfigError;
+use menagerie_model::{action::create::VersionOffer, znode::ZnodePath};
 pub use oidc::OidcConfig;
 pub use person::{kubeconfigs, program_folders};
 pub use prometheus::PrometheusConfig;
+use secrecy::SecretString;
+use serde::{Deserialize, Serialize};
 
 /// Everything that can be set. Keys in the environment are upper case with the prefix `MENAGERIE_` and `__` between levels
 /// (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`, `MENAGERIE_CLUSTERS__0__NAME`).

@@ -3,18 +3,15 @@
 mod book;
 mod denials;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName,
-        access::{Rights, Scope, Verb},
-        znode::ZnodePath,
-    },
-};
-use uuid::Uuid;
-
 pub use book::{Access, AccountEntry, Book, TokenEntry, Via};
 pub use denials::{Denial, Denials};
+use menagerie_model::{
+    EnsembleName,
+    access::{Rights, Scope, Verb},
+    error::AppError,
+    znode::ZnodePath,
+};
+use uuid::Uuid;
 
 use crate::error::{Error, Result};
 

@@ -2,7 +2,7 @@
 
 use std::{error::Error as StdError, fmt};
 
-use app::{error::AppError, model::Verb};
+use menagerie_model::{Verb, error::AppError};
 
 /// What services answer.
 pub type Result<T, E = Error> = std::result::Result<T, E>;

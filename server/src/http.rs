@@ -28,15 +28,15 @@ pub mod ui;
 
 use std::{net::SocketAddr, sync::Arc};
 
-use app::{model::znode_change::MOST_BYTES, routes};
 use axum::{
     Router,
     extract::{DefaultBodyLimit, connect_info::IntoMakeServiceWithConnectInfo},
     middleware::{from_fn, from_fn_with_state},
 };
-use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
-
+use menagerie_model::znode::change::MOST_BYTES;
+use menagerie_routes as routes;
 pub use state::AppState;
+use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
 
 use self::handler::{get, post};
 use crate::service::package::UPLOAD;

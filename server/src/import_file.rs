@@ -8,9 +8,9 @@ mod zkui;
 
 use std::{collections::BTreeMap, io::Read, iter};
 
-use app::model::{
-    znode::ZnodePath,
-    znode_change::{FileFault, ZnodeFault},
+use menagerie_model::znode::{
+    ZnodePath,
+    change::{FileFault, ZnodeFault},
 };
 use serde_json::Value;
 

@@ -114,7 +114,7 @@ fn free() -> Result<SocketAddr, String> {
 /// Says where it is, by an address that signs in once.
 async fn greet(services: &Services, note: &Path, address: SocketAddr, is_seen: bool) {
     let secret = services.accounts.let_in().await;
-    let door = format!("http://{address}{}", app::routes::enter(&secret));
+    let door = format!("http://{address}{}", menagerie_routes::enter(&secret));
     // Without it a second start says less.
     let _ = fs::write(note, format!("http://{address}/"));
     println!("Menagerie is at http://{address}/. Signed in by this address, which is good once:\n\n    {door}\n");

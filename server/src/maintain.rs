@@ -7,17 +7,17 @@ mod token;
 
 use std::process::ExitCode;
 
-use app::{error::AppError, words::ENGLISH};
+pub use audit::check as verify_audit;
 use clap::Subcommand;
+use menagerie_i18n::ENGLISH;
+use menagerie_model::error::AppError;
+pub use token::NewToken;
 
 use crate::{
     config::Config,
     error::Error,
     store::{Result, Store},
 };
-
-pub use audit::check as verify_audit;
-pub use token::NewToken;
 
 /// What can be done.
 #[derive(Subcommand, Debug)]

@@ -8,14 +8,13 @@ mod present;
 
 use std::{sync::Mutex, time::Duration};
 
-use app::model::{action::ActionKind, operation::OperationState};
+use menagerie_model::{action::ActionKind, operation::OperationState};
+use present::Present;
+pub use present::{LastBackup, Snapshot};
 use prometheus_client::{
     metrics::{counter::Counter, family::Family, gauge::Gauge, histogram::Histogram, info::Info},
     registry::Registry,
 };
-
-use present::Present;
-pub use present::{LastBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];
 type Counters<const N: usize> = Family<Labels<N>, Counter>;

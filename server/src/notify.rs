@@ -9,15 +9,13 @@ mod webhook;
 
 use std::time::Duration;
 
-use app::{
-    model::{
-        Timestamp,
-        access::Scope,
-        alert::{Alert, Delivery, DeliveryFault},
-    },
-    routes,
-    words::{Language, Words},
+use menagerie_i18n::Words;
+use menagerie_model::{
+    Language, Timestamp,
+    access::Scope,
+    alert::{Alert, Delivery, DeliveryFault},
 };
+use menagerie_routes as routes;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -74,7 +72,7 @@ impl Message<'_> {
     }
 
     fn words(&self) -> &'static Words {
-        self.to.language.as_deref().and_then(Language::from_tag).unwrap_or_default().words()
+        Words::of(self.to.language.as_deref().and_then(Language::from_tag).unwrap_or_default())
     }
 
     /// An alert in one line.

@@ -8,28 +8,28 @@ mod names;
 mod startup;
 mod told;
 
+use std::collections::HashMap;
+
 pub use last_words::{LastWords, Unreached};
+use menagerie_model::{
+    EnsembleName, MyId, Timestamp, Zxid,
+    ensemble::{
+        driver::{DriverKind, Layer, Layout, Membership, OwnerSize, RolloutHold},
+        member::{Mntr, PeerType, PodFacts, Seen, Source, SpareVolume, Srvr, Volume},
+        owner_trouble::OwnerTrouble,
+        status::{Evidence, KubeEvent},
+        stopped::Stopped,
+        survey::{RunningSettings, Survey},
+    },
+    kubernetes::{node::PodAsks, selector::Labels},
+    plan::served::Served,
+};
 pub use mismatches::Mismatches;
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::Names;
 pub use startup::Startup;
-pub use told::{Committed, Remembered, Told};
-
-use std::collections::HashMap;
-
-use app::model::{
-    EnsembleName, MyId, Timestamp, Zxid,
-    driver::{DriverKind, Layer, Layout, Membership, OwnerSize, RolloutHold},
-    member::{Mntr, PeerType, PodFacts, Seen, Source, SpareVolume, Srvr, Volume},
-    node::PodAsks,
-    owner_trouble::OwnerTrouble,
-    plan::served::Served,
-    selector::Labels,
-    status::{Evidence, KubeEvent},
-    stopped::Stopped,
-    survey::{RunningSettings, Survey},
-};
 use tokio::time::Instant;
+pub use told::{Committed, Remembered, Told};
 
 /// Events kept of an ensemble.
 pub const EVENTS: usize = 20;

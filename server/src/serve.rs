@@ -31,7 +31,7 @@ pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
 ) -> ExitCode {
     start_logs(&config.log);
     raise_file_limit();
-    app::routes::set_base(&config.base());
+    menagerie_routes::set_base(&config.base());
     // A later dependency with another provider must not make rustls' choice ambiguous.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let Some((listener, metrics)) = listeners(&config).await else { return ExitCode::FAILURE };

@@ -33,16 +33,15 @@ pub mod znode;
 
 use std::{borrow::Borrow, ops::Deref, sync::Arc};
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
+/// Open operations by ensemble; nothing when Postgres does not answer.
+pub use crate::live::OpenOperations;
 use crate::{
     archive::Archive, clock::Clock, cluster::Clusters, config::Config, live::Present, metrics::Metrics, store::Store, zk::Browsing,
 };
-
-/// Open operations by ensemble; nothing when Postgres does not answer.
-pub use crate::live::OpenOperations;
 
 /// The actions and queries behind pages, REST and tasks. Dereferences to its [`Components`].
 ///

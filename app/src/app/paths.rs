@@ -1,8 +1,7 @@
 //! How the router reads a path.
 
 use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment};
-
-use crate::routes;
+use menagerie_routes as routes;
 
 /// What stands before every path: the browser's addresses begin with the base, those that reach the server do not.
 #[derive(Clone, Copy, Debug)]

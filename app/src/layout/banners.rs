@@ -1,14 +1,14 @@
 //! What is wrong with the panel itself or around it, in the flow above every page, worst first.
 
 use leptos::prelude::*;
+use menagerie_model::{Viewer, fleet::what_if::WhatIfQuery};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{Viewer, what_if::WhatIfQuery},
-    routes,
+    i18n::words,
     server_fns::{Asked, UnreadError},
     state::{here, use_clock, use_live},
     ui::{Note, Shape, awaited, drawn, erased},
-    words::words,
 };
 
 /// Banners: the stream is lost; the database does not answer; stored rows are unreadable; above the fleet, nodes with members are cordoned.

@@ -1,22 +1,20 @@
 //! Where the page stands, read from its address.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    EnsembleName,
+    action::ActionKind,
+    fleet::{FleetQuery, object_deed::ObjectDeed},
+    operation::page::OperationQuery,
+    package::{PackageDeed, operator::OperatorDeed},
+    znode::{ZnodeQuery, change::ZnodeDeed},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        action::ActionKind,
-        fleet::FleetQuery,
-        object_deed::ObjectDeed,
-        package::{PackageDeed, operator::OperatorDeed},
-        page::OperationQuery,
-        znode::ZnodeQuery,
-        znode_change::ZnodeDeed,
-    },
-    routes,
+    i18n::{are_there_for_pages, words},
     state::here,
     ui::drawn,
-    words::{are_there_for_pages, words},
 };
 
 /// One step of the way: its name, and its address unless it is the page itself.

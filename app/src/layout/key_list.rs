@@ -1,12 +1,13 @@
 //! The keys: the few below every page, and the list of all of them.
 
 use leptos::prelude::*;
+use menagerie_model::Language;
+use menagerie_routes::{PageKind, page_kind};
 
 use crate::{
-    routes::{PageKind, page_kind},
+    i18n::{language, words},
     state::{are_off, here, switch},
     ui::{Kept, drawn, kept},
-    words::{Language, language, words},
 };
 
 /// The line and the list as the server drew them: in one language they are the same on every page of a kind.

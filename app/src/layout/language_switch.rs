@@ -1,11 +1,10 @@
 //! The choice of language: a plain form, so that it works without scripts. Each language is named in itself.
 
 use leptos::prelude::*;
+use menagerie_model::Language;
+use menagerie_routes as routes;
 
-use crate::{
-    routes,
-    words::{Language, language, words},
-};
+use crate::i18n::{language, words};
 
 /// English, 中文.
 #[component]

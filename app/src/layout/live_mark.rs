@@ -1,11 +1,12 @@
 //! The live mark. Text, not a live region: it changes every second and nobody wants to hear that. A page that follows nothing has none.
 
 use leptos::{either::EitherOf3, prelude::*};
+use menagerie_i18n::time::Span;
 
 use crate::{
+    i18n::words,
     state::{Link, use_clock, use_live},
     ui::drawn,
-    words::{time::Span, words},
 };
 
 /// Whether what is shown follows the ensembles by itself. Its place is kept, so that nothing moves when it appears.

@@ -4,16 +4,17 @@
 mod cluster;
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{Language, Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, operation::page::OperationQuery};
+use menagerie_routes as routes;
 
 use self::cluster::Cluster;
 use super::{language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
-    model::{Verb, Viewer, access::PeopleQuery, audit::AuditQuery, fleet::FleetQuery, page::OperationQuery},
-    routes,
+    i18n::{language, words},
     server_fns::{Asked, UnreadError},
     state::{Theme, here, use_live, use_theme},
     ui::{Icon, IconName, Kept, awaited, drawn, erased, kept},
-    words::{Language, language, number::thousands, words},
 };
 
 /// Navigations as the server drew them last, by address and what the switches show: every page has two.

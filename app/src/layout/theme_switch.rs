@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use crate::{
+    i18n::words,
     state::{Theme, choose, use_theme},
-    words::words,
 };
 
 /// System, light, dark.

@@ -9,16 +9,17 @@ mod tabs;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
+use menagerie_model::access::{PeoplePage, PeopleQuery};
+use menagerie_routes as routes;
 
 use self::{add::Add, opened::Opened, row::Row, rules::RuleBook};
 pub(super) use self::{add::roles, fresh::FreshNote, tabs::Tabs};
 use crate::{
-    model::access::{PeoplePage, PeopleQuery},
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Empty, Icon, IconName, Loaded, Pager, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

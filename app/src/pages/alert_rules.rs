@@ -3,19 +3,20 @@
 mod thresholds;
 
 use leptos::prelude::*;
+use menagerie_model::alert::{
+    Severity, ThresholdForm,
+    page::{RuleRow, RulesPage},
+};
+use menagerie_routes as routes;
 
 use self::thresholds::Thresholds;
 use super::alerts::Frame;
 use crate::{
-    model::{
-        alert::{Severity, ThresholdForm},
-        alerts::{RuleRow, RulesPage},
-    },
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Badge, Dash, Loaded, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// The page.

@@ -7,6 +7,7 @@ mod row;
 use std::time::Duration;
 
 use leptos::prelude::*;
+use menagerie_model::alert::{MuteForm, page::AlertsPage};
 
 pub(super) use self::frame::{Frame, rule_choices};
 use self::{
@@ -14,12 +15,11 @@ use self::{
     row::{firing, resolved},
 };
 use crate::{
-    model::{alert::MuteForm, alerts::AlertsPage},
+    i18n::words,
     parts::PageTitle,
     server_fns,
     state::{every, follow_panel, use_query, use_returned},
     ui::{Empty, IconName, Loaded, Panel, ReturnedProblem, drawn},
-    words::words,
 };
 
 const LOOK: Duration = Duration::from_secs(5);

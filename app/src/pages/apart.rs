@@ -7,10 +7,10 @@ use leptos_router::ChooseView;
 
 use super::{Status, fleet::Fleet};
 use crate::{
+    i18n::load_for_pages,
     on_demand::on_demand,
     state::arrive_late,
     ui::{NotLoaded, erased},
-    words::load_for_pages,
 };
 
 type Draw = fn() -> AnyView;

@@ -6,15 +6,16 @@ mod opened;
 mod row;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::audit::{AuditPage, AuditQuery, Chain};
+use menagerie_routes as routes;
 
 use self::{days::Days, filters::Filters, row::Row};
 use crate::{
-    model::audit::{AuditPage, AuditQuery, Chain},
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query},
     ui::{Empty, IconName, Loaded, Note, Shape},
-    words::words,
 };
 
 /// The page.

@@ -6,18 +6,19 @@ mod restore;
 use std::time::Duration;
 
 use leptos::prelude::*;
+use menagerie_model::backup::page::BackupsPage;
+use menagerie_routes as routes;
 
 use self::{
     lists::{Kept, Restores},
     restore::RestorePanel,
 };
 use crate::{
-    model::page::BackupsPage,
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_ensemble_name, use_returned},
     ui::{Loaded, ReturnedProblem, drawn},
-    words::words,
 };
 
 const LOOK: Duration = Duration::from_secs(1);

@@ -3,18 +3,20 @@
 use std::collections::BTreeMap;
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    EnsembleName,
+    ensemble::client::{ClientSession, Clients as Connected},
+    znode::visible,
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        client::{ClientSession, Clients as Connected},
-        znode::visible,
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_ensemble_name},
     ui::{Dash, Empty, IconName, Loaded, Note, Shape},
-    words::{number::thousands, words},
 };
 
 /// The page.

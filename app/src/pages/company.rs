@@ -4,16 +4,16 @@ mod people;
 mod rules;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::access::{CompanyPage, CompanyQuery, Provider};
 
 use self::{people::People, rules::Rules};
 use super::access::Tabs;
 use crate::{
-    model::access::{CompanyPage, CompanyQuery, Provider},
+    i18n::words,
     parts::PageTitle,
     server_fns,
     state::{company, follow_panel, use_query, use_returned},
     ui::{Empty, IconName, Loaded, Note, ReturnedProblem, Shape},
-    words::words,
 };
 
 /// The page.

@@ -4,20 +4,21 @@
 mod fields;
 
 use leptos::prelude::*;
+use menagerie_model::action::{
+    forms::ConfigurePage,
+    setting::{ConfigureForm, SettingEffect},
+};
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 
 use self::fields::{Fields, When};
 use super::create::Faults;
 use crate::{
-    model::{
-        page::ConfigurePage,
-        setting::{ConfigureForm, SettingEffect},
-    },
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle, PageTitle, PlanAsk, PlanView},
-    routes::{self, Returned},
     server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, Panel, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

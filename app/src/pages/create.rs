@@ -9,17 +9,21 @@ mod pods;
 mod sizes;
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::{create::CreateForm, forms::CreatePage},
+    fleet::FleetQuery,
+};
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 
 use self::{drivers::Drivers, facts::Facts, form::FormFields, hidden::fields};
 pub(super) use self::{faults::Faults, form::fault};
 use crate::{
-    model::{create::CreateForm, fleet::FleetQuery, page::CreatePage},
+    i18n::words,
     parts::{PageTitle, PlanAsk, PlanView},
-    routes::{self, Returned},
     server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Empty, IconName, Loaded, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

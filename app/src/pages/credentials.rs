@@ -1,15 +1,16 @@
 //! Credentials for ensembles whose ACLs ask who a client is: which there are, and the form that adds one. A password is never shown again.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::access::{Credential, CredentialForm, CredentialRow, CredentialsPage, Scheme, Verb};
+use menagerie_routes as routes;
 
 use super::access::Tabs;
 use crate::{
-    model::access::{Credential, CredentialForm, CredentialRow, CredentialsPage, Scheme, Verb},
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Choice, Empty, Field, IconName, Loaded, Note, ReturnedProblem, Shape},
-    words::words,
 };
 
 /// The page.

@@ -2,15 +2,16 @@
 //! ensemble's name typed.
 
 use leptos::prelude::*;
+use menagerie_model::plan::{Intent, Plan};
+use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::plan::{Intent, Plan},
+    i18n::words,
     parts::{PageTitle, PlanAsk, PlanView},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, Panel, drawn},
-    words::words,
 };
 
 /// What the address asks for.

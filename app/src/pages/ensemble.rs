@@ -14,18 +14,19 @@ mod tabs;
 mod verdict;
 
 use leptos::prelude::*;
+use menagerie_model::{EnsemblePage, Health, live::News, operation::page::OperationQuery};
+use menagerie_routes as routes;
 
 use self::{
     about::About, actions::Actions, chain::Chain, events::Events, findings::Findings, header::Header, last_lines::LastLines,
     members::Members, operations::Operations, spare_volumes::SpareVolumes, tabs::Tabs, verdict::Verdict,
 };
 use crate::{
-    model::{EnsemblePage, Health, live::News, page::OperationQuery},
+    i18n::words,
     parts::{Forbidden, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{Announcer, follow, remember, use_announcer, use_ensemble_name, use_live},
     ui::{Loaded, Note, Shape},
-    words::words,
 };
 
 /// What the parts of this page show: as last seen, or as unknown once the stream is lost.

@@ -4,18 +4,19 @@ mod accept;
 mod accepted;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    Timestamp,
+    fleet::findings::{FindingGroup, FindingsPage, Found},
+};
+use menagerie_routes as routes;
 
 use self::{accept::Accept, accepted::Accepted};
 use crate::{
-    model::{
-        Timestamp,
-        findings::{FindingGroup, FindingsPage, Found},
-    },
+    i18n::words,
     parts::{PageTitle, finding_shape},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_returned},
     ui::{Empty, IconName, Loaded, Mark, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

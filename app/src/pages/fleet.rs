@@ -10,6 +10,11 @@ mod table;
 mod tiles;
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Language, Shared, Timestamp,
+    fleet::{FleetPage, FleetQuery, what_if::WhatIfQuery},
+};
+use menagerie_routes as routes;
 
 use self::{
     alarm::Alarm,
@@ -21,16 +26,11 @@ use self::{
     tiles::Tiles,
 };
 use crate::{
-    model::{
-        Shared, Timestamp,
-        fleet::{FleetPage, FleetQuery},
-        what_if::WhatIfQuery,
-    },
+    i18n::{language, words},
     parts::{Forbidden, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{follow, use_announcer, use_live, use_query},
     ui::{Kept, Loaded, drawn, kept},
-    words::{Language, language, words},
 };
 
 /// Pages as the server drew them last: under load many ask for what was just made for somebody else.

@@ -1,14 +1,15 @@
 //! The sign-in page: a plain form. What was wrong comes back in the address; the password never does.
 
 use leptos::prelude::*;
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 
 use crate::{
+    i18n::words,
     layout::{Brand, LanguageSwitch},
     parts::PageTitle,
-    routes::{self, Returned},
     state::{company, use_returned},
     ui::ReturnedProblem,
-    words::words,
 };
 
 /// Sign in.

@@ -5,18 +5,19 @@ mod filters;
 use std::time::Duration;
 
 use leptos::{prelude::*, task::spawn_local};
+use menagerie_model::ensemble::{
+    log::LogEntry,
+    log_page::{LogPage, LogQuery},
+};
+use menagerie_routes as routes;
 
 use self::filters::Filters;
 use crate::{
-    model::{
-        log::LogEntry,
-        page::{LogPage, LogQuery},
-    },
+    i18n::words,
     parts::{EnsembleHeading, LogLine, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{every, follow_panel, use_ensemble_name, use_query},
     ui::{Empty, IconName, Loaded, Note, Shape, drawn},
-    words::words,
 };
 
 const LOOK: Duration = Duration::from_secs(2);

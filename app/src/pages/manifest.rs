@@ -1,14 +1,15 @@
 //! One of an ensemble's objects, whole, with the way to the others. Reading only: what is changed is changed through a plan.
 
 use leptos::prelude::*;
+use menagerie_model::kubernetes::manifest::{Manifest as Shown, ManifestQuery, ObjectRef};
+use menagerie_routes as routes;
 
 use crate::{
-    model::manifest::{Manifest as Shown, ManifestQuery, ObjectRef},
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, Panel},
-    words::words,
 };
 
 /// The page.

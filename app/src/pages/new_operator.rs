@@ -4,19 +4,20 @@ mod form;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
+use menagerie_model::{
+    action::create::Field,
+    package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, watched},
+};
+use menagerie_routes as routes;
 
 use self::form::FormFields;
 use super::{create::Faults, operator::Planned};
 use crate::{
-    model::{
-        create::Field,
-        package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, watched},
-    },
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::{use_query, use_returned},
     ui::{Loaded, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

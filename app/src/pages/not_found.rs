@@ -1,8 +1,10 @@
 //! No such page, and the way back.
 
 use leptos::prelude::*;
+use menagerie_model::fleet::FleetQuery;
+use menagerie_routes as routes;
 
-use crate::{layout::Brand, model::fleet::FleetQuery, parts::PageTitle, routes, words::words};
+use crate::{i18n::words, layout::Brand, parts::PageTitle};
 
 /// Says so, whoever asks.
 #[component]

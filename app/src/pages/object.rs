@@ -2,17 +2,18 @@
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
+use menagerie_model::fleet::{
+    object_deed::ObjectDeed,
+    objects::{ObjectPlan, ObjectQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        object_deed::ObjectDeed,
-        objects::{ObjectPlan, ObjectQuery},
-    },
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::use_returned,
     ui::{Loaded, Panel, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

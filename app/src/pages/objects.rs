@@ -1,20 +1,23 @@
 //! What is there of ZooKeeper beside the ensembles that are shown: volumes that ensembles left, and StatefulSets that are hidden.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        Timestamp,
-        create::CreateForm,
-        driver::DriverKind,
+use menagerie_model::{
+    Timestamp,
+    action::create::CreateForm,
+    ensemble::driver::DriverKind,
+    fleet::{
         object_deed::ObjectDeed,
         objects::{HiddenRow, KeptRow, ObjectsPage},
     },
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::follow_panel,
     ui::{Ago, Loaded, Panel},
-    words::words,
 };
 
 /// The page.

@@ -7,15 +7,16 @@ mod steps;
 mod verdict;
 
 use leptos::prelude::*;
+use menagerie_model::{live::News, operation::page::OperationPage};
+use menagerie_routes as routes;
 
 use self::{facts::Facts, header::Header, steps::Steps, verdict::Verdict};
 use crate::{
-    model::{live::News, page::OperationPage},
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow, use_announcer, use_live, use_operation_id, use_returned},
     ui::{Loaded, ReturnedProblem},
-    words::words,
 };
 
 /// What the parts of this page show.

@@ -5,21 +5,22 @@ mod shown;
 mod table;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::operation::{
+    OperationState,
+    page::{OperationQuery, OperationsPage},
+};
+use menagerie_routes as routes;
 
 use self::{
     shown::Shown,
     table::{New, Table},
 };
 use crate::{
-    model::{
-        operation::OperationState,
-        page::{OperationQuery, OperationsPage},
-    },
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow, use_query},
     ui::{Empty, IconName, Loaded},
-    words::words,
 };
 
 /// The page.

@@ -4,15 +4,16 @@ mod planned;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
+use menagerie_model::package::operator::{OperatorDeed, OperatorPlan, OperatorQuery};
+use menagerie_routes as routes;
 
 pub(super) use self::planned::Planned;
 use crate::{
-    model::package::operator::{OperatorDeed, OperatorPlan, OperatorQuery},
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::use_returned,
     ui::{Loaded, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

@@ -2,14 +2,15 @@
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
+use menagerie_model::package::{PackageDeed, PackagePlan, PackageQuery};
+use menagerie_routes as routes;
 
 use crate::{
-    model::package::{PackageDeed, PackagePlan, PackageQuery},
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::use_returned,
     ui::{Loaded, Note, Panel, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// The page.

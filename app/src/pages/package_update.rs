@@ -1,14 +1,15 @@
 //! The package of an ensemble: what it has, what is enabled, and the form that gives it that, or takes back what hangs.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::package::PackageUpdate as Update;
+use menagerie_routes as routes;
 
 use crate::{
-    model::package::PackageUpdate as Update,
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_returned},
     ui::{Loaded, Note, Panel, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// The page.

@@ -6,16 +6,16 @@ mod operators;
 mod row;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{action::create::platform::PlatformLack, package::PackagesPage};
 use serde::{Deserialize, Serialize};
 
 use self::cluster::Cluster;
 use crate::{
-    model::{create::platform::PlatformLack, package::PackagesPage},
+    i18n::words,
     parts::PageTitle,
     server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Empty, IconName, Loaded, Note, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// What the address says was just done.

@@ -5,17 +5,18 @@ mod facts;
 mod fields;
 
 use leptos::prelude::*;
+use menagerie_model::action::{forms::PodTemplatePage, pod_template::PodForm};
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 
 use self::{facts::Facts, fields::Fields};
 use super::create::Faults;
 use crate::{
-    model::{page::PodTemplatePage, pod_template::PodForm},
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle, PageTitle, PlanAsk, PlanView},
-    routes::{self, Returned},
     server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

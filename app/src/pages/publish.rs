@@ -4,18 +4,19 @@ mod found;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
+use menagerie_model::{
+    action::create::Field as FormField,
+    package::{PublishPage, Reviewed},
+};
+use menagerie_routes as routes;
 
 use self::found::Found;
 use crate::{
-    model::{
-        create::Field as FormField,
-        package::{PublishPage, Reviewed},
-    },
+    i18n::words,
     parts::{PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::use_returned,
     ui::{Loaded, Panel, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

@@ -1,19 +1,22 @@
 //! Who is told of alerts, and what became of each message.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Timestamp,
+    alert::{
+        Delivery,
+        page::{Receiver, ReceiversPage},
+    },
+};
+use menagerie_routes as routes;
 
 use super::alerts::Frame;
 use crate::{
-    model::{
-        Timestamp,
-        alert::Delivery,
-        alerts::{Receiver, ReceiversPage},
-    },
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_returned},
     ui::{Badge, Loaded, Moment, Panel, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// The page.

@@ -4,20 +4,21 @@
 mod choice;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    MyId,
+    action::ActionKind,
+    plan::{Plan, Step},
+};
+use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use self::choice::MemberChoice;
 use crate::{
-    model::{
-        MyId,
-        action::ActionKind,
-        plan::{Plan, Step},
-    },
+    i18n::words,
     parts::{PageTitle, PlanAsk, PlanView},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, drawn},
-    words::words,
 };
 
 /// What the address asks for.

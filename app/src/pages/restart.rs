@@ -3,16 +3,17 @@
 mod ways;
 
 use leptos::prelude::*;
+use menagerie_model::{action::forms::RestartPage, plan::RestartBy};
+use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use self::ways::Ways;
 use crate::{
-    model::{page::RestartPage, plan::RestartBy},
+    i18n::words,
     parts::{PageTitle, PlanAsk, PlanView},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, drawn},
-    words::words,
 };
 
 /// What the address asks for.

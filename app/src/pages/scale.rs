@@ -3,16 +3,17 @@
 mod choice;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::plan::{Plan, scale::needs_typed_name};
+use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use self::choice::SizeChoice;
 use crate::{
-    model::plan::{Plan, scale::needs_typed_name},
+    i18n::words,
     parts::{PageTitle, PlanAsk, PlanView},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, drawn},
-    words::words,
 };
 
 /// What the address asks for.

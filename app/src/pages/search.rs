@@ -1,24 +1,27 @@
 //! One search for everything: ensembles, pods, nodes, people, deeds and pages. With scripts it answers while someone types.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        EnsembleName,
-        access::PeopleQuery,
-        audit::AuditQuery,
-        create::CreateForm,
-        fleet::FleetQuery,
-        page::OperationQuery,
+use menagerie_model::{
+    EnsembleName,
+    access::PeopleQuery,
+    action::create::CreateForm,
+    audit::AuditQuery,
+    fleet::{
+        FleetQuery,
         search::{Found, SearchQuery},
         what_if::WhatIfQuery,
     },
+    operation::page::OperationQuery,
+};
+use menagerie_routes as routes;
+use menagerie_routes::Address;
+
+use crate::{
+    i18n::words,
     parts::PageTitle,
-    routes::{self, Address},
     server_fns,
     state::{follow_panel, recent, use_query},
     ui::{Empty, IconName, Loaded, Panel, drawn},
-    words::words,
 };
 
 /// The page.
@@ -138,8 +141,9 @@ fn pages(typed: &str) -> Vec<(Address, String, String)> {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::{Health, action::ActionKind};
+
     use super::*;
-    use crate::model::{Health, action::ActionKind};
 
     #[test]
     fn what_was_shown_last_stands_first_unless_a_deed_was_asked_for() {

@@ -1,18 +1,19 @@
 //! The own web sessions, and the own password.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    Timestamp,
+    access::{AccountId, SessionRow, SessionsPage},
+};
+use menagerie_routes as routes;
 
 use super::access::Tabs;
 use crate::{
-    model::{
-        Timestamp,
-        access::{AccountId, SessionRow, SessionsPage},
-    },
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_returned},
     ui::{Loaded, Moment, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

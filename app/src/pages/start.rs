@@ -1,8 +1,10 @@
 //! The plan of a start. Nothing is written here; the form asks for it.
 
 use leptos::prelude::*;
+use menagerie_model::action::ActionKind;
+use menagerie_routes as routes;
 
-use crate::{model::action::ActionKind, parts::plan_page, routes, server_fns};
+use crate::{parts::plan_page, server_fns};
 
 /// The page.
 #[component]

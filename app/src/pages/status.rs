@@ -1,13 +1,15 @@
 //! Whether an ensemble is available, for those who only use it. The server alone draws it, for anybody who has its link.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    ensemble::status_link::{Availability, StatusDay, StatusPage},
+    error::AppError,
+};
 
 use crate::{
-    error::AppError,
-    model::status_link::{Availability, StatusDay, StatusPage},
+    i18n::words,
     parts::{EnsembleTitle, PageTitle},
     ui::{Instead, Mark, Shape},
-    words::words,
 };
 
 /// The page. Its door has read the link, and has put what it leads to into the context.

@@ -1,18 +1,20 @@
 //! The links to an ensemble's status page, and the form that makes one.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    action::create,
+    ensemble::status_link::{StatusLink, StatusLinkForm, StatusLinksPage},
+};
+use menagerie_routes as routes;
 
 use super::access::FreshNote;
 use crate::{
-    model::{
-        EnsembleName, create,
-        status_link::{StatusLink, StatusLinkForm, StatusLinksPage},
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_ensemble_name, use_query, use_returned},
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

@@ -11,18 +11,19 @@ mod then;
 use std::time::Duration;
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Timestamp,
+    ensemble::timeline::{TimelinePage, TimelineQuery},
+};
+use menagerie_routes as routes;
 
 use self::{chart::Charts, controls::Controls, entries::EntryList, roles::Roles, then::AsItWas};
 use crate::{
-    model::{
-        Timestamp,
-        page::{TimelinePage, TimelineQuery},
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{every, follow_panel, use_ensemble_name, use_query},
     ui::{Empty, IconName, Loaded, Note, Panel, Shape, drawn},
-    words::words,
 };
 
 const LOOK: Duration = Duration::from_secs(15);

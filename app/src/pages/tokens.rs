@@ -4,16 +4,16 @@ mod form;
 mod row;
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::access::TokensPage;
 
 use self::{form::New, row::Row};
 use super::access::{FreshNote, Tabs};
 use crate::{
-    model::access::TokensPage,
+    i18n::words,
     parts::PageTitle,
     server_fns,
     state::{follow_panel, use_returned},
     ui::{Empty, IconName, Loaded, ReturnedProblem},
-    words::words,
 };
 
 /// The page.

@@ -1,14 +1,15 @@
 //! Saved views of the fleet: those that there are, and the form that saves the one which somebody comes from.
 
 use leptos::prelude::*;
+use menagerie_model::{SavedView, Viewer, fleet::FleetQuery};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{SavedView, Viewer, fleet::FleetQuery},
+    i18n::words,
     parts::PageTitle,
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query, use_returned},
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

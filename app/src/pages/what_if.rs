@@ -1,14 +1,15 @@
 //! Which ensembles would lose margin, quorum or data with a node, a zone or some pods.
 
 use leptos::prelude::*;
+use menagerie_model::fleet::what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery};
+use menagerie_routes as routes;
 
 use crate::{
-    model::what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery},
+    i18n::words,
     parts::{PageTitle, QuorumStrip},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_query},
     ui::{Badge, Field, Loaded, Note, Panel, Shape},
-    words::words,
 };
 
 /// The page.

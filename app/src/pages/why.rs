@@ -1,14 +1,14 @@
 //! Why may I not? The roles of whoever asks, those that would give it, and who can bind one.
 
 use leptos::prelude::*;
+use menagerie_model::access::{Bearing, Why as Answer, WhyQuery};
 
 use crate::{
-    model::access::{Bearing, Why as Answer, WhyQuery},
+    i18n::words,
     parts::PageTitle,
     server_fns,
     state::{follow_panel, use_query},
     ui::{Loaded, Mark, Panel, Shape},
-    words::words,
 };
 
 /// The page.

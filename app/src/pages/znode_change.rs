@@ -7,21 +7,25 @@ mod fields;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
+use menagerie_model::{
+    action::create::{Field, FieldFault},
+    error::AppError,
+    znode::{
+        ZnodePath,
+        change::{ZnodeDeed, ZnodeForm},
+        page::ZnodeChangePage,
+        visible,
+    },
+};
+use menagerie_routes as routes;
 
 use self::{below::BelowPanel, conflict::ConflictPanel, fields::Fields};
 use crate::{
-    error::AppError,
-    model::{
-        create::{Field, FieldFault},
-        page::ZnodeChangePage,
-        znode::{ZnodePath, visible},
-        znode_change::{ZnodeDeed, ZnodeForm},
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle, counters_behind},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, Note, Shape},
-    words::words,
 };
 
 /// The page.

@@ -1,17 +1,18 @@
 //! Two trees beside each other, and the way to carry what differs from here to there.
 
 use leptos::prelude::*;
+use menagerie_model::znode::{
+    ZnodePath,
+    compare::{ComparePage, CompareQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        page::{ComparePage, CompareQuery},
-        znode::ZnodePath,
-    },
+    i18n::words,
     parts::{Differences, EnsembleHeading, PageTitle, ReasonField},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_ensemble_name, use_query, use_returned},
     ui::{Empty, Field, IconName, Loaded, Note, ReturnedProblem, Shape, drawn},
-    words::words,
 };
 
 /// The page.

@@ -1,14 +1,15 @@
 //! Znodes from an exported file: what is missing, the same and different is counted first. Plain forms, so that it works without scripts.
 
 use leptos::prelude::*;
+use menagerie_model::znode::import::{ImportFound, ImportPage};
+use menagerie_routes as routes;
 
 use crate::{
-    model::page::{ImportFound, ImportPage},
+    i18n::words,
     parts::{Differences, EnsembleHeading, PageTitle, ReasonField, counters_behind},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_returned},
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn, textarea_text},
-    words::words,
 };
 
 /// The page.

@@ -3,18 +3,19 @@
 mod hits;
 
 use leptos::prelude::*;
+use menagerie_model::znode::{
+    ZnodePath,
+    search::{FindPage, FindQuery},
+};
+use menagerie_routes as routes;
 
 use self::hits::Hits;
 use crate::{
-    model::{
-        page::{FindPage, FindQuery},
-        znode::ZnodePath,
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{use_ensemble_name, use_query},
     ui::{Loaded, drawn},
-    words::words,
 };
 
 /// More hits than anybody reads: then it waits until it is asked to go on.

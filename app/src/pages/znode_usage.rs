@@ -7,23 +7,25 @@ mod tiles;
 use std::cmp::Reverse;
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    EnsembleName,
+    znode::{
+        ZnodePath,
+        usage::{Branch, Measure, PACKET_LIMIT, Wide},
+        usage_page::{UsagePage, UsageQuery},
+        visible,
+    },
+};
+use menagerie_routes as routes;
 
 use self::{map::Treemap, table::Branches};
 use crate::{
-    model::{
-        EnsembleName,
-        page::{UsagePage, UsageQuery},
-        znode::{
-            ZnodePath,
-            usage::{Branch, Measure, PACKET_LIMIT, Wide},
-            visible,
-        },
-    },
+    i18n::words,
     parts::{EnsembleHeading, PageTitle},
-    routes, server_fns,
+    server_fns,
     state::{follow_panel, use_ensemble_name, use_query},
     ui::{Icon, IconName, Loaded, Note, Shape, drawn},
-    words::{number::thousands, words},
 };
 
 /// The page. Another measure is drawn from the same measurement.

@@ -14,22 +14,21 @@ mod stat;
 mod tree;
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    znode::{ZnodePath, ZnodeQuery, page::ZnodePage, visible},
+};
 
 use self::{
     acl::AclTable, bar::Bar, bookmarks::Bookmarks, changes::Changes, data::Data, holder::Holder, newer::Newer, queue::QueuePanel,
     quota::QuotaPanel, stat::StatPanel, tree::Tree,
 };
 use crate::{
-    model::{
-        EnsembleName,
-        page::ZnodePage,
-        znode::{ZnodePath, ZnodeQuery, visible},
-    },
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle, PageTitle, Watched},
     server_fns,
     state::{use_ensemble_name, use_query, use_returned},
     ui::{Loaded, ReturnedProblem, drawn},
-    words::words,
 };
 
 /// The page.

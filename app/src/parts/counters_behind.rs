@@ -1,11 +1,11 @@
 //! The warning about sequence counters that aren't carried over.
 
 use leptos::prelude::*;
+use menagerie_model::znode::{ZnodePath, visible};
 
 use crate::{
-    model::znode::{ZnodePath, visible},
+    i18n::words,
     ui::{Note, Shape},
-    words::words,
 };
 
 const NAMED: usize = 20;

@@ -1,11 +1,9 @@
 //! Znodes that are not the same in two places, with a box for each that can be carried over.
 
 use leptos::prelude::*;
+use menagerie_model::znode::{compare::Difference, visible};
 
-use crate::{
-    model::{page::Difference, znode::visible},
-    words::words,
-};
+use crate::i18n::words;
 
 /// The table, within a form.
 #[component]

@@ -1,8 +1,8 @@
 //! An ensemble's name as a title, the namespace quiet and the name strong, and the heading of a page about it.
 
 use leptos::prelude::*;
-
-use crate::{model::EnsembleName, routes};
+use menagerie_model::EnsembleName;
+use menagerie_routes as routes;
 
 /// The name; a link where it leads to the ensemble's page.
 #[component]

@@ -1,9 +1,8 @@
 //! The mark of a finding, the same on every page.
 
-use crate::{
-    model::{Health, finding::Finding},
-    ui::Shape,
-};
+use menagerie_model::{Health, ensemble::finding::Finding};
+
+use crate::ui::Shape;
 
 /// A finding is never drawn as healthy.
 pub fn finding_shape(finding: &Finding) -> Shape {

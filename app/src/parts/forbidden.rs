@@ -1,11 +1,11 @@
 //! What Kubernetes does not let the panel read in a cluster, and what is missing on the page for it.
 
 use leptos::prelude::*;
+use menagerie_model::Permission;
 
 use crate::{
-    model::Permission,
+    i18n::words,
     ui::{Note, Shape},
-    words::words,
 };
 
 /// A notice; nothing where everything may be read.

@@ -1,15 +1,12 @@
 //! An entry of a log: its message, what it means, and all of it a click away.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        Timestamp,
-        log::{LogEntry, LogLevel},
-    },
-    ui::Moment,
-    words::words,
+use menagerie_model::{
+    Timestamp,
+    ensemble::log::{LogEntry, LogLevel},
 };
+
+use crate::{i18n::words, ui::Moment};
 
 /// A row of `ol.log`.
 #[component]

@@ -1,12 +1,12 @@
 //! A running operation in a few words, leading to its page.
 
 use leptos::prelude::*;
+use menagerie_model::operation::{OperationRow, OperationState};
+use menagerie_routes as routes;
 
 use crate::{
-    model::operation::{OperationRow, OperationState},
-    routes,
+    i18n::words,
     ui::{Mark, Shape},
-    words::words,
 };
 
 /// The operation that holds an ensemble.

@@ -1,11 +1,11 @@
 //! Where an operation stands, as shape and word.
 
 use leptos::prelude::*;
+use menagerie_model::operation::OperationState;
 
 use crate::{
-    model::operation::OperationState,
+    i18n::words,
     ui::{Badge, Shape},
-    words::words,
 };
 
 /// The shape of a state.

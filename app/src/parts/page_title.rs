@@ -3,7 +3,7 @@
 use leptos::{prelude::*, text_prop::TextProp};
 use leptos_meta::Title;
 
-use crate::words::words;
+use crate::i18n::words;
 
 /// The page's own name with the panel's. On the server it is taken while the page is made: the head is written later, on a thread that may have
 /// another request's language at hand, or none.

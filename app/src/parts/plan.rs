@@ -12,15 +12,12 @@ mod summary;
 mod writes;
 
 use leptos::prelude::*;
+use menagerie_model::plan::Plan;
+use menagerie_routes::{Address, Returned};
 
 use self::{confirm::Confirm, ground::Ground, guards::Guards, head::Head, steps::PlanSteps, summary::Summary, writes::Writes};
 pub use self::{confirm::Hidden, page::plan_page, writes::diff_line};
-use crate::{
-    model::plan::Plan,
-    routes::{Address, Returned},
-    state::use_clock,
-    ui::ReturnedProblem,
-};
+use crate::{state::use_clock, ui::ReturnedProblem};
 
 /// Where a plan's forms and links go.
 #[derive(Clone, Debug)]

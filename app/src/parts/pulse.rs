@@ -1,18 +1,19 @@
 //! How an ensemble is, in a title row of a page that shows something else of it: the word and the strip, following the ensemble by itself.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, EnsemblePage,
+    live::{News, ZnodeNews},
+    znode::ZnodeQuery,
+};
+use menagerie_routes as routes;
 
 use super::QuorumStrip;
 use crate::{
-    model::{
-        EnsembleName, EnsemblePage,
-        live::{News, ZnodeNews},
-        znode::ZnodeQuery,
-    },
-    routes, server_fns,
+    i18n::words,
+    server_fns,
     state::{follow, use_live},
     ui::{Badge, Shape, awaited},
-    words::words,
 };
 
 /// The znode that a page shows, and what was last heard of it.

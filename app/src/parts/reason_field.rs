@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::{state::use_returned, ui::textarea_text, words::words};
+use crate::{i18n::words, state::use_returned, ui::textarea_text};
 
 /// The field.
 #[component]

@@ -1,12 +1,13 @@
 //! The members side by side, in order of myid. A stall never moves: identity lives here, the strip is sorted.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::latency;
+use menagerie_model::{Cell, Member, MemberState, Timestamp};
 
 use super::MemberCell;
 use crate::{
-    model::{Cell, Member, MemberState, Timestamp},
+    i18n::words,
     ui::{Dash, Moment, Number},
-    words::{number::latency, words},
 };
 
 /// All members.

@@ -1,11 +1,9 @@
 //! The quorum strip: places left of the post must be filled, places right of it are spare, observers stand apart.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{Cell, Strip};
 
-use crate::{
-    model::{Cell, Strip},
-    words::words,
-};
+use crate::i18n::words;
 
 /// The class that draws a place.
 const fn class(cell: Cell) -> &'static str {

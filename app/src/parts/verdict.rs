@@ -1,12 +1,10 @@
 //! The panel that opens a page: one sentence that says what is so, what it means, and the strip beside it.
 
 use leptos::prelude::*;
+use menagerie_model::Strip;
 
 use super::LargeStrip;
-use crate::{
-    model::Strip,
-    ui::{Mark, Shape},
-};
+use crate::ui::{Mark, Shape};
 
 /// The panel. `say` follows the headline, `below` spans the panel's width.
 #[component]

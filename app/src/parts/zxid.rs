@@ -1,8 +1,7 @@
 //! A zxid as people compare them: leading counter digits that all members share are quiet.
 
 use leptos::{either::Either, prelude::*};
-
-use crate::model::Zxid;
+use menagerie_model::Zxid;
 
 /// Digits of the counter; at most half of them are dimmed, so that something is left to read.
 const DIGITS: usize = 8;

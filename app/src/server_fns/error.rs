@@ -1,10 +1,10 @@
 //! The errors of server functions.
 
 use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
+use menagerie_model::error::AppError;
 use serde::{Deserialize, Serialize};
 
 use super::{json, told::JsonText};
-use crate::error::AppError;
 
 /// An [`AppError`] as unparsed JSON. The parser is large, so the fleet page downloads it only when an error occurs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

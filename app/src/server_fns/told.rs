@@ -9,10 +9,10 @@ use leptos::{
         codec::{JsonEncoding, Post},
     },
 };
+use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::json::{Unreadable, read};
-use crate::error::AppError;
 
 /// JSON as text.
 pub struct JsonText;

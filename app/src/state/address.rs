@@ -2,12 +2,10 @@
 
 use leptos::prelude::*;
 use leptos_router::hooks::{use_location, use_params_map};
+use menagerie_model::{EnsembleName, OperationId};
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 use serde::de::DeserializeOwned;
-
-use crate::{
-    model::{EnsembleName, OperationId},
-    routes::{self, Returned},
-};
 
 /// The query as the struct that the page understands.
 pub fn use_query<T: DeserializeOwned + Default + PartialEq + Send + Sync + 'static>() -> Memo<T> {
@@ -21,7 +19,7 @@ pub fn use_returned() -> Memo<Returned> {
     let returned = use_query::<Returned>();
     #[cfg(feature = "ssr")]
     returned.with_untracked(|returned| {
-        if (crate::words::words().problem.returned)(returned).is_some() {
+        if (crate::i18n::words().problem.returned)(returned).is_some() {
             crate::response::say_status(returned.status());
         }
     });

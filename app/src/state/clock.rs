@@ -2,8 +2,7 @@
 //! once a second, set by what the server last said, so that a browser's wrong clock does no harm.
 
 use leptos::prelude::*;
-
-use crate::model::Timestamp;
+use menagerie_model::Timestamp;
 
 /// The page's clock.
 #[derive(Clone, Copy)]

@@ -5,12 +5,10 @@
 mod stream;
 
 use leptos::prelude::*;
+use menagerie_model::{Timestamp, Viewer, live::News};
+use menagerie_routes as routes;
+use menagerie_routes::Address;
 use serde::de::DeserializeOwned;
-
-use crate::{
-    model::{Timestamp, Viewer, live::News},
-    routes::{self, Address},
-};
 
 /// How the stream is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

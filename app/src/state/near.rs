@@ -7,7 +7,7 @@ use super::{use_clock, use_live};
 /// Repeats language, clock and stream for everything that is drawn by the present owner.
 pub fn bring_near() {
     #[cfg(feature = "ssr")]
-    provide_context(crate::words::language());
+    provide_context(crate::i18n::language());
     provide_context(use_clock());
     provide_context(use_live());
 }

@@ -1,6 +1,6 @@
 //! Ensembles that this browser showed last, for the search. The browser keeps them, and nobody else learns them.
 
-use crate::model::EnsembleName;
+use menagerie_model::EnsembleName;
 
 /// The store of the browser, and how many it keeps.
 #[cfg(feature = "hydrate")]

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use super::drawn;
 use crate::{
+    i18n::words,
     state::{can_copy, copy},
-    words::words,
 };
 
 /// The button.

@@ -1,9 +1,10 @@
 //! What a resource fails with, and how that is shown. The fleet comes without the code that reads and shows errors, and fetches it when it has one.
 
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
+use menagerie_model::error::AppError;
 
 use super::{NotLoaded, Problem, erased};
-use crate::{error::AppError, on_demand::on_demand, server_fns::UnreadError, words::load_for_pages};
+use crate::{i18n::load_for_pages, on_demand::on_demand, server_fns::UnreadError};
 
 /// An error that can stand in place of a page.
 pub trait Failure: Clone + Send + Sync + 'static {

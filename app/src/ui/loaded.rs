@@ -10,7 +10,7 @@ use crate::{
 
 /// Shows a resource by `view`. `now` says by whose clock the value was made.
 #[component]
-pub fn Loaded<T, E, F, V>(resource: Asked<T, E>, now: fn(&T) -> Option<crate::model::Timestamp>, view: F) -> impl IntoView
+pub fn Loaded<T, E, F, V>(resource: Asked<T, E>, now: fn(&T) -> Option<menagerie_model::Timestamp>, view: F) -> impl IntoView
 where
     T: Clone + Send + Sync + 'static,
     E: Failure,

@@ -1,8 +1,7 @@
 //! The shape of a state. Shape and word always stand together, so that a state is clear without colour.
 
 use leptos::prelude::*;
-
-use crate::model::{Health, Underway};
+use menagerie_model::{Health, Underway};
 
 /// The shapes; each has its hue by `data-s`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

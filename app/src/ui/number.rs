@@ -1,8 +1,9 @@
 //! Numbers in cells, and the dash for what is not known.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::thousands;
 
-use crate::words::{number::thousands, words};
+use crate::i18n::words;
 
 /// Not known: never zero, never the last good value.
 #[component]

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::words::words;
+use crate::i18n::words;
 
 /// Where the other pages are; `None` where there is none.
 #[component]

@@ -1,15 +1,12 @@
 //! What went wrong, as a person can act on it, with a way out.
 
 use leptos::prelude::*;
+use menagerie_model::{Verb, error::AppError, fleet::FleetQuery};
+use menagerie_routes as routes;
+use menagerie_routes::Returned;
 
 use super::{Note, Shape};
-use crate::{
-    error::AppError,
-    model::{Verb, fleet::FleetQuery},
-    routes::{self, Returned},
-    state::use_ensemble_name,
-    words::words,
-};
+use crate::{i18n::words, state::use_ensemble_name};
 
 /// A page that cannot be shown, and where to go instead. Nobody signed in: the sign-in page, which leads back.
 #[component]

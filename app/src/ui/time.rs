@@ -2,13 +2,11 @@
 //! what the server last said, so that both render the same.
 
 use leptos::prelude::*;
+use menagerie_i18n::time::Span;
+use menagerie_model::Timestamp;
 
 use super::drawn;
-use crate::{
-    model::Timestamp,
-    state::use_clock,
-    words::{time::Span, words},
-};
+use crate::{i18n::words, state::use_clock};
 
 /// `38 min ago`.
 #[component]

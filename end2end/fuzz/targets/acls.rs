@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use app::model::{znode::Acl, znode_change::parse_acl};
+use menagerie_model::znode::{Acl, change::parse_acl};
 
 const PASSWORD: &str = "hunter2!";
 

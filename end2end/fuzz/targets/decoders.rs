@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use app::model::znode::{DataForm, DataView, ZnodePath};
+use menagerie_model::znode::{DataForm, DataView, ZnodePath};
 use serde_json::Value;
 use server::service::znode::shown;
 

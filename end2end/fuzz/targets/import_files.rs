@@ -4,8 +4,8 @@
 
 use std::io::Write;
 
-use app::model::{znode::ZnodePath, znode_change::ZnodeFault};
 use flate2::{Compression, write::GzEncoder};
+use menagerie_model::znode::{ZnodePath, change::ZnodeFault};
 use serde_json::Value;
 use server::import_file::{Limits, read};
 

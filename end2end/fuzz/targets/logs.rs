@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use app::model::{MyId, log::LogEntry};
+use menagerie_model::{MyId, ensemble::log::LogEntry};
 use server::zk::log::{self, Entries};
 
 /// Kubernetes puts it before each line.

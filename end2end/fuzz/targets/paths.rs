@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use app::model::znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, pasted, visible};
+use menagerie_model::znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, pasted, visible};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     if let Some(path) = pasted(text) {

@@ -10,9 +10,9 @@ mod way;
 
 use std::sync::Arc;
 
-use app::model::no_access::NoAccess;
 use http::{Request, Response, StatusCode};
 use kube::{Client, client::Body};
+use menagerie_model::kubernetes::no_access::NoAccess;
 use tokio::sync::watch;
 use tokio_util::task::AbortOnDropHandle;
 use tower::BoxError;

@@ -11,14 +11,14 @@ mod security;
 
 use std::collections::BTreeSet;
 
-use app::model::{
-    Permission,
-    driver::Layout,
-    node::{Node, NodeFit, PodAsks},
-    plan::before::{Before, Comeback},
-};
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::PodSpec};
 use kube::Api;
+use menagerie_model::{
+    Permission,
+    ensemble::driver::Layout,
+    kubernetes::node::{Node, NodeFit, PodAsks},
+    plan::before::{Before, Comeback},
+};
 use tracing::debug;
 
 use super::{Cluster, WriteError, write::within};

@@ -15,13 +15,6 @@ mod stateful_set;
 
 use std::collections::BTreeMap;
 
-use app::model::{
-    EnsembleName,
-    create::{CreateSpec, stackable::ROLE_GROUP},
-    driver::{DriverKind, Layout},
-    plan::{DiffLine, Write},
-    pod_template::{PodHome, PodObject},
-};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{ConfigMap, Namespace, Secret, Service},
@@ -29,6 +22,15 @@ use k8s_openapi::api::{
     policy::v1::PodDisruptionBudget,
 };
 use kube::core::{ApiResource, Resource};
+use menagerie_model::{
+    EnsembleName,
+    action::{
+        create::{CreateSpec, stackable::ROLE_GROUP},
+        pod_template::{PodHome, PodObject},
+    },
+    ensemble::driver::{DriverKind, Layout},
+    plan::{DiffLine, Write},
+};
 use serde_json::{Value, json};
 
 use self::policy::Asker;

@@ -1,11 +1,11 @@
 //! Stackable's `ZookeeperZnode` objects: each gives a program, say Kafka, a part of an ensemble's tree. They are read when a deletion is planned, as
 //! nothing else depends on them.
 
-use app::model::Permission;
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams},
 };
+use menagerie_model::Permission;
 use tracing::debug;
 
 use super::{Cluster, write::within};

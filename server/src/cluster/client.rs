@@ -6,13 +6,13 @@ use std::{
     time::Duration,
 };
 
-use app::model::{
+use kube::Client;
+use menagerie_model::{
     Permission, Timestamp,
-    create::{ClusterOffer, StorageClass},
-    driver::DriverKind,
+    action::create::{ClusterOffer, StorageClass},
+    ensemble::driver::DriverKind,
     fleet::ClusterState,
 };
-use kube::Client;
 
 use super::{
     access::Access,

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use app::model::client::ClientPod;
 use futures::{StreamExt, stream};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::ListParams};
+use menagerie_model::ensemble::client::ClientPod;
 use moka::future::Cache;
 
 use super::{Cluster, owners::controller, write::within};

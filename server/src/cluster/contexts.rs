@@ -44,7 +44,7 @@ fn free_label(context: &str, taken: &mut HashSet<String>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use app::model::name::check_label;
+    use menagerie_model::name::check_label;
 
     use super::*;
 

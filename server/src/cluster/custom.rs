@@ -5,16 +5,15 @@ mod kinds;
 
 use std::{borrow::Cow, fmt, marker::PhantomData, sync::Arc};
 
-use app::model::create::platform::BASELINE;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use kube::{Resource, core::NamespaceResourceScope};
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
-
 pub use kinds::{
     CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewareOperatorBaseline, MiddlewarePackage,
     Pravega, Stackable,
 };
+use kube::{Resource, core::NamespaceResourceScope};
+use menagerie_model::action::create::platform::BASELINE;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use super::{
     mark::KEPT_FIELDS,

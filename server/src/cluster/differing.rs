@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use app::model::plan::DiffLine;
+use menagerie_model::plan::DiffLine;
 use serde_json::Value;
 
 use super::custom::conceal;

@@ -17,12 +17,6 @@ mod stateful_set;
 
 use std::sync::Arc;
 
-use app::model::{
-    EnsembleName, Timestamp,
-    driver::{DriverKind, Layer, Layout, OwnerSize},
-    owner_trouble::OwnerTrouble,
-    status::KubeEvent,
-};
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
@@ -31,15 +25,22 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
-
-use super::{mark, owners::OwnerObject, pod::Pod};
-use crate::observed::ObservedEnsemble;
-
 pub use loose::{
     Loose, client_port as loose_port, is_doubt as is_loose_doubt, is_loose, makers_name, makers_uid, observe as observe_loose,
 };
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    ensemble::{
+        driver::{DriverKind, Layer, Layout, OwnerSize},
+        owner_trouble::OwnerTrouble,
+        status::KubeEvent,
+    },
+};
 pub use recognise::{Container, doubt, is_refused, recognise};
 pub use stateful_set::{POD_NAME, client_port, leads_clients, volume_of};
+
+use super::{mark, owners::OwnerObject, pod::Pod};
+use crate::observed::ObservedEnsemble;
 
 /// One way of running ensembles: how its object is read, and where it is changed.
 pub trait Driver: Sync {

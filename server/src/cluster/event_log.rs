@@ -6,9 +6,9 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
-use app::model::{Timestamp, status::KubeEvent};
 use k8s_openapi::api::core::v1::Event as CoreEvent;
 use kube::runtime::watcher::Event;
+use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
 
 use crate::observed::EVENTS;
 

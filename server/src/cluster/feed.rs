@@ -3,12 +3,12 @@
 
 use std::{fmt::Debug, pin::pin, sync::Mutex, time::Duration};
 
-use app::model::{Permission, Timestamp};
 use futures::StreamExt;
 use kube::{
     Api, Resource,
     runtime::watcher::{self, Config, DefaultBackoff, Event, watcher},
 };
+use menagerie_model::{Permission, Timestamp};
 use serde::de::DeserializeOwned;
 use tracing::{info, warn};
 

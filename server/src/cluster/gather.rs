@@ -7,11 +7,11 @@ mod services;
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{Timestamp, driver::DriverKind};
 use k8s_openapi::api::{
     apps::v1::{StatefulSet, StatefulSetSpec},
     core::v1::PersistentVolumeClaim,
 };
+use menagerie_model::{Timestamp, ensemble::driver::DriverKind};
 
 use super::{
     Cluster,

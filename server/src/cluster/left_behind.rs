@@ -1,8 +1,8 @@
 //! What an ensemble of our own making left under its name: a deletion that was ended after its first step, or a creation that was refused half way. No
 //! page shows it, as there is no StatefulSet, and the name stays taken.
 
-use app::model::EnsembleName;
 use kube::{Resource, ResourceExt};
+use menagerie_model::EnsembleName;
 
 use super::{Cluster, mark};
 

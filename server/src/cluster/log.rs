@@ -2,13 +2,13 @@
 
 use std::{io, pin::pin, time::Duration};
 
-use app::model::{Permission, Timestamp};
 use futures::{
     AsyncBufRead, AsyncBufReadExt, AsyncReadExt, StreamExt,
     stream::{self, BoxStream},
 };
 use k8s_openapi::{api::core::v1::Pod, jiff};
 use kube::{Api, api::LogParams};
+use menagerie_model::{Permission, Timestamp};
 use tokio::time::timeout;
 
 use super::{Cluster, WriteError, write::within};

@@ -1,12 +1,12 @@
 //! One object whole, read when a person asks for it: what is kept in memory is pruned to what is read. What people hide in objects never leaves
 //! this room.
 
-use app::model::manifest::ObjectRef;
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Pod};
 use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject},
 };
+use menagerie_model::kubernetes::manifest::ObjectRef;
 use serde_json::Value;
 
 use super::{

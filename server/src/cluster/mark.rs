@@ -1,7 +1,7 @@
 //! The marks by which this panel knows what it made: names, labels and annotations. Nothing else in the project spells them.
 
-use app::model::{Timestamp, setting::SettingChange};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::{Timestamp, action::setting::SettingChange};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 /// The field manager of every write.

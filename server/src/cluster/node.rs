@@ -3,15 +3,15 @@
 
 use std::borrow::Cow;
 
-use app::model::{
-    node::{self, CORDONED},
-    pod_template::TolerationEffect,
-};
 use k8s_openapi::{
     api::core::v1::{Node as Whole, Taint},
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
 use kube::{Resource, core::ClusterResourceScope};
+use menagerie_model::{
+    action::pod_template::TolerationEffect,
+    kubernetes::{node, node::CORDONED},
+};
 use serde::Deserialize;
 
 use super::Cluster;
@@ -116,8 +116,9 @@ impl Cluster {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn of_a_node_only_what_placing_goes_by_is_read() {

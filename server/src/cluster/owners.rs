@@ -3,12 +3,12 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::driver::DriverKind;
 use k8s_openapi::{
     api::apps::v1::StatefulSet,
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference},
 };
 use kube::{Client, Resource, runtime::reflector::Lookup};
+use menagerie_model::ensemble::driver::DriverKind;
 use tokio::sync::watch;
 use tracing::debug;
 

@@ -10,12 +10,11 @@ use std::{
     time::Duration,
 };
 
-use app::model::{Permission, action::ActionKind, driver::DriverKind};
 use kube::Client;
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
 
 pub(super) use self::actions::PORT_FORWARD;
 pub use self::actions::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
-
 use self::actions::{MAKE_NAMESPACE, every};
 use super::Cluster;
 

@@ -8,16 +8,15 @@ mod rows;
 mod runs;
 mod update;
 
-pub use update::NamedPackage;
-pub(super) use update::UPDATE;
-
-use app::model::{
-    Permission,
-    create::platform::{BASELINE, Package, PlatformLack, ReadyOperator},
-    driver::DriverKind,
-};
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{Api, core::PartialObjectMeta, runtime::watcher::Config};
+use menagerie_model::{
+    Permission,
+    action::create::platform::{BASELINE, Package, PlatformLack, ReadyOperator},
+    ensemble::driver::DriverKind,
+};
+pub use update::NamedPackage;
+pub(super) use update::UPDATE;
 
 use super::{
     Cluster,

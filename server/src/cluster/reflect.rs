@@ -3,7 +3,6 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::model::{Permission, Timestamp};
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
@@ -22,6 +21,7 @@ use kube::{
         watcher::{Config, Event},
     },
 };
+use menagerie_model::{Permission, Timestamp};
 use tokio::sync::Mutex;
 
 use super::{

@@ -2,12 +2,12 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::model::{EnsembleName, Timestamp, create::KeptVolumes};
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use kube::{
     Api,
     api::{Patch, PatchParams},
 };
+use menagerie_model::{EnsembleName, Timestamp, action::create::KeptVolumes};
 use serde_json::json;
 
 use super::{Cluster, WriteError, driver, left_behind::INSTANCE, mark, write::within};

@@ -1,7 +1,7 @@
 //! Answers as tables for people. What an answer lacks is a dash.
 
-use app::model::znode::visible;
 use comfy_table::{Table, presets::NOTHING};
+use menagerie_model::znode::visible;
 use serde_json::Value;
 
 pub(super) fn table(header: &[&str]) -> Table {

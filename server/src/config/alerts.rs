@@ -3,12 +3,9 @@
 
 use std::path::PathBuf;
 
-use app::{
-    model::{Timestamp, access::Scope, alert::Severity, name::check_label, selector::Selector},
-    words::Language,
-};
 use jiff::{civil::Time, tz::TimeZone};
 use lettre::message::Mailbox;
+use menagerie_model::{Language, Timestamp, access::Scope, alert::Severity, kubernetes::selector::Selector, name::check_label};
 use reqwest::Url;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use app::model::access::Scope;
+use menagerie_model::access::Scope;
 use reqwest::Url;
 use secrecy::SecretString;
 use serde::Deserialize;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::polling::Budget;
+use menagerie_model::ensemble::polling::Budget;
 
 use super::ProbeConfig;
 

@@ -1,11 +1,11 @@
 //! What a configuration must satisfy beyond its shape. Every error names the key.
 
-use app::model::{
-    create::platform,
-    driver::DriverKind,
+use http::Uri;
+use menagerie_model::{
+    action::create::platform,
+    ensemble::driver::DriverKind,
     name::{LabelFault, check_label},
 };
-use http::Uri;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::{Config, FirstAdminConfig, oidc};

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use app::model::{create::VersionOffer, driver::DriverKind};
+use menagerie_model::{action::create::VersionOffer, ensemble::driver::DriverKind};
 
 use super::{HistoryConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig, ZnodesConfig};
 

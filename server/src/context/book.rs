@@ -3,7 +3,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Rights},
 };
@@ -131,7 +131,7 @@ impl Access {
 
 #[cfg(test)]
 mod tests {
-    use app::model::access::{Role, Scope, Verb};
+    use menagerie_model::access::{Role, Scope, Verb};
 
     use super::*;
 

@@ -7,7 +7,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{EnsembleName, access::Verb};
+use menagerie_model::{EnsembleName, access::Verb};
 use tokio::sync::mpsc;
 use uuid::Uuid;
 

@@ -5,11 +5,6 @@ mod own;
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::access::{AccountForm, AccountId, BindingId, Fresh, PeopleQuery},
-    routes::{self, Address},
-};
 use axum::{
     Extension, Form,
     body::Body,
@@ -17,9 +12,14 @@ use axum::{
     http::{Method, request::Parts},
     response::{IntoResponse, Redirect, Response},
 };
-use serde::{Deserialize, de::DeserializeOwned};
-
+use menagerie_model::{
+    access::{AccountForm, AccountId, BindingId, Fresh, PeopleQuery},
+    error::AppError,
+};
+use menagerie_routes as routes;
+use menagerie_routes::Address;
 pub(crate) use own::{change_password, create_token, end_session, revoke_token};
+use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, problem, ui};
 use crate::{

@@ -54,7 +54,6 @@ use axum::{
 };
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
-
 pub use wire::Problem;
 pub use znode_records::record;
 
@@ -197,7 +196,7 @@ pub fn document() -> OpenApi {
 /// Everything below `/api/v1` for those who are known.
 pub fn router(state: &AppState) -> Router<AppState> {
     let (router, _) = addresses().split_for_parts();
-    router.method_not_allowed_fallback(async || problem::problem(&app::error::AppError::NoMethod)).layer((
+    router.method_not_allowed_fallback(async || problem::problem(&menagerie_model::error::AppError::NoMethod)).layer((
         from_fn_with_state(state.clone(), idempotency::once),
         from_fn(problem::told),
         Extension(ensembles::RecentPieces::default()),

@@ -1,12 +1,12 @@
 //! The panel below a path that it shares a host with. Some proxies hand that path on, and some take it away: both are understood.
 
-use app::routes;
 use axum::{
     Router,
     extract::Request,
     http::{HeaderValue, Uri, header, uri::PathAndQuery},
     response::Response,
 };
+use menagerie_routes as routes;
 use tower::ServiceExt as _;
 
 /// The same router for addresses with the base and without.

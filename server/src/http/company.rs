@@ -2,16 +2,14 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::access::{GroupRuleForm, GroupRuleId},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, Query, State},
     http::{HeaderMap, HeaderValue, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::access::{GroupRuleForm, GroupRuleId};
+use menagerie_routes as routes;
 use serde::Deserialize;
 use tower_sessions::Session;
 
@@ -136,7 +134,7 @@ pub(crate) async fn change_rule(
         "enforce" => services.enforce_group_rule(&cx, &id, true).await,
         "suspend" => services.enforce_group_rule(&cx, &id, false).await,
         "remove" => services.remove_group_rule(&cx, &id).await,
-        _ => Err(Error::new(app::error::AppError::NoPage, "could not change a rule so")),
+        _ => Err(Error::new(menagerie_model::error::AppError::NoPage, "could not change a rule so")),
     };
     lead(done, &cx, &routes::company(&Default::default()))
 }

@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::access::{CredentialForm, CredentialId},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::access::{CredentialForm, CredentialId};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use super::access::lead;

@@ -8,20 +8,20 @@ mod znode;
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, page::OperationQuery, znode::ZnodeQuery};
 use axum::{
     Extension,
     extract::{Path, Query, State},
     http::HeaderName,
     response::Response,
 };
+use feed::{EnsembleFeed, PanelFeed};
+use fleet::FleetFeed;
+use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
+use operation::{OperationFeed, OperationsFeed};
+use znode::ZnodeFeed;
 
 use super::problem;
 use crate::{context::OpContext, service::Services};
-use feed::{EnsembleFeed, PanelFeed};
-use fleet::FleetFeed;
-use operation::{OperationFeed, OperationsFeed};
-use znode::ZnodeFeed;
 
 /// Told to a proxy: nginx would keep events back until it has a buffer full.
 pub(super) const AT_ONCE: [(HeaderName, &str); 1] = [(HeaderName::from_static("x-accel-buffering"), "no")];

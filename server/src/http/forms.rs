@@ -12,32 +12,31 @@ mod znodes;
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, OperationId,
-        create::CreateForm,
-        operation::OperationWish,
-        plan::{Intent, RestartBy},
-        setting::ConfigureForm,
-    },
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{
+    EnsembleName, OperationId,
+    action::{create::CreateForm, setting::ConfigureForm},
+    error::AppError,
+    operation::OperationWish,
+    plan::{Intent, RestartBy},
+};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
-pub(crate) use self::backups::{back_up, restore_backup, take_snapshot};
-pub(crate) use self::notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view};
-pub(crate) use self::objects::object;
-pub(crate) use self::pods::pod_template;
-pub(crate) use self::stop::{delete, replace, start, stop};
-pub(crate) use self::znode_import::import_znodes;
 pub use self::znodes::Attempt;
-pub(crate) use self::znodes::{carry_znodes, change_znode, undo_znode_change};
+pub(crate) use self::{
+    backups::{back_up, restore_backup, take_snapshot},
+    notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
+    objects::object,
+    pods::pod_template,
+    stop::{delete, replace, start, stop},
+    znode_import::import_znodes,
+    znodes::{carry_znodes, change_znode, undo_znode_change},
+};
 use super::problem::{self, problem};
 use crate::{context::OpContext, error::Result, service::Services};
 

@@ -3,7 +3,6 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::error::AppError;
 use axum::{
     extract::{Request, State},
     http::{HeaderValue, Method, header},
@@ -11,6 +10,7 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use futures::StreamExt as _;
+use menagerie_model::error::AppError;
 use tokio::time::timeout;
 use tracing::error;
 
@@ -33,7 +33,7 @@ pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Re
         return problem(if has_token { &AppError::TokenRefused } else { &AppError::SignedOut });
     }
     let next_page = request.uri().path_and_query().map_or("/", |p| p.as_str());
-    Redirect::to(&app::routes::login(next_page).to_string()).into_response()
+    Redirect::to(&menagerie_routes::login(next_page).to_string()).into_response()
 }
 
 /// Addresses that pages call, not people.

@@ -1,14 +1,12 @@
 //! The language of a request, and the form that remembers another one.
 
-use app::{
-    routes,
-    words::{COOKIE, Language},
-};
 use axum::{
     Form,
     http::{HeaderMap, HeaderValue, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{Language, language::COOKIE};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use super::{session::cookie, sign_in::local};

@@ -10,7 +10,6 @@ use std::{
     time::Instant,
 };
 
-use app::error::AppError;
 use axum::{
     extract::{Request, State},
     http::{HeaderName, HeaderValue},
@@ -18,6 +17,7 @@ use axum::{
     response::Response,
 };
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter, clock::Clock, middleware::StateInformationMiddleware};
+use menagerie_model::error::AppError;
 
 use super::problem::problem;
 use crate::{

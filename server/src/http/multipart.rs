@@ -1,10 +1,10 @@
 //! Forms that carry a file.
 
-use app::error::AppError;
 use axum::{
     body::Bytes,
     extract::{FromRequest, Multipart, Request, multipart::MultipartError},
 };
+use menagerie_model::error::AppError;
 
 use crate::error::{Error, Result};
 

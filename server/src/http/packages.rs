@@ -7,14 +7,6 @@ mod upload;
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        create::{Field, FieldFault},
-        package::{PackageDeed, Reviewed},
-    },
-    routes::{self, Address},
-};
 use axum::{
     Extension, Form,
     body::Body,
@@ -23,9 +15,15 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
-use serde::Deserialize;
-
+use menagerie_model::{
+    action::create::{Field, FieldFault},
+    error::AppError,
+    package::{PackageDeed, Reviewed},
+};
+use menagerie_routes as routes;
+use menagerie_routes::Address;
 pub(crate) use operator::{change as change_operator, create as create_operator};
+use serde::Deserialize;
 pub(crate) use update::update;
 
 use self::upload::{Upload, read};

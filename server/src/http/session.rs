@@ -6,13 +6,13 @@ use std::{
     sync::Arc,
 };
 
-use app::routes;
 use axum::{
     extract::{ConnectInfo, Request, State},
     http::{Extensions, HeaderMap, header},
     middleware::Next,
     response::Response,
 };
+use menagerie_routes as routes;
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
 

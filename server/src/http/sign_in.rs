@@ -2,13 +2,14 @@
 
 use std::{net::IpAddr, sync::Arc};
 
-use app::{error::AppError, routes};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     http::{HeaderMap, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::error::AppError;
+use menagerie_routes as routes;
 use secrecy::SecretString;
 use serde::Deserialize;
 use tower_sessions::Session;

@@ -2,16 +2,14 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::{EnsembleName, status_link::StatusLinkForm},
-    routes,
-};
 use axum::{
     Extension,
     extract::{Path, Request, State},
     http::StatusCode,
     response::Response,
 };
+use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use super::{

@@ -7,8 +7,6 @@ use std::sync::{Arc, OnceLock};
 
 use app::{
     App, Company,
-    error::AppError,
-    model::{access::Fresh, package::Reviewed, page::ImportFound},
     server_fns::BackendHandle,
     shell::{Scripts, shell},
 };
@@ -22,6 +20,7 @@ use axum::{
 };
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
+use menagerie_model::{access::Fresh, error::AppError, package::Reviewed, znode::import::ImportFound};
 use signed::Signed;
 
 use super::{AppState, forms::Attempt, language, problem::problem};

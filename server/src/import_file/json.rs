@@ -1,10 +1,10 @@
 //! JSON: Menagerie's own export, as lines, an array or indented objects, and the exports of ZooNavigator and zk-shell.
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::{FileFault, ZnodeFault},
-};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{
+    Acl, ZnodePath,
+    change::{FileFault, ZnodeFault},
+};
 use serde_json::{Deserializer, Map, Value, json};
 
 use super::{Line, Result, Tree, at_line, shorten};

@@ -29,7 +29,7 @@ fn exports_of_other_tools_are_read() {
     assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
     let mut navigated = sample("zoonavigator-export.gz").unwrap();
     for znode in &mut navigated {
-        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<app::model::znode::Acl>().unwrap().to_string().into();
+        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znode::Acl>().unwrap().to_string().into();
     }
     assert_eq!(navigated, shop);
     let zkui = json!([

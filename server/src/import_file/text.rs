@@ -2,8 +2,8 @@
 
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
-use app::model::znode_change::{FileFault, ZnodeFault};
 use flate2::read::MultiGzDecoder;
+use menagerie_model::znode::change::{FileFault, ZnodeFault};
 
 use super::{Limits, Result, at_line, too_large};
 

@@ -1,8 +1,8 @@
 //! zkui's export: a line `PARENT=NAME=VALUE` for each leaf, with line feeds written as `\n`.
 
-use app::model::{
-    znode::ZnodePath,
-    znode_change::{FileFault, ZnodeFault},
+use menagerie_model::znode::{
+    ZnodePath,
+    change::{FileFault, ZnodeFault},
 };
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! What the clients of an ensemble noticed, day by day.
 
-use app::model::{
+use menagerie_model::{
     Health, Timestamp, Underway,
-    status_link::{Availability, StatusDay},
+    ensemble::status_link::{Availability, StatusDay},
     timestamp::DAY,
 };
 
@@ -45,7 +45,7 @@ pub fn days(states: &[(Timestamp, Availability)], recorded: &[Timestamp], now: T
 #[cfg(test)]
 mod tests {
     use Availability::{Available, Maintenance, Unavailable, Unknown};
-    use app::model::timestamp::{HOUR, MINUTE};
+    use menagerie_model::timestamp::{HOUR, MINUTE};
 
     use super::*;
 

@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard},
 };
 
-use app::model::{EnsembleName, EnsembleStatus};
+use menagerie_model::{EnsembleName, EnsembleStatus};
 use tokio::sync::watch;
 
 use super::change;
@@ -134,7 +134,7 @@ impl Board {
 
 #[cfg(test)]
 mod tests {
-    use app::model::Health;
+    use menagerie_model::Health;
 
     use super::*;
     use crate::live::example::status;

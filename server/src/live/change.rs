@@ -1,11 +1,13 @@
 //! What counts as a change: everything except counters, ages and the resource version. Every field is named here, so that a new one
 //! cannot be left out unseen.
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Member,
-    finding::Finding,
-    member::{Mntr, Seen, Srvr},
-    status::KubeEvent,
+    ensemble::{
+        finding::Finding,
+        member::{Mntr, Seen, Srvr},
+        status::KubeEvent,
+    },
 };
 
 /// Whether more than counters, ages or the resource version differ between two statuses of one ensemble.

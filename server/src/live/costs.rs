@@ -5,7 +5,7 @@ use std::{
     sync::{Mutex, MutexGuard, PoisonError},
 };
 
-use app::model::{EnsembleName, Timestamp, polling::Traffic, timestamp::MINUTE};
+use menagerie_model::{EnsembleName, Timestamp, ensemble::polling::Traffic, timestamp::MINUTE};
 
 /// The running minute of each, and the one before.
 #[derive(Debug, Default)]

@@ -1,9 +1,11 @@
 //! Statuses for the tests of this room, built in the words of the product.
 
-use app::model::{
+use menagerie_model::{
     Cell, EnsembleName, EnsembleStatus, Health, Member, MemberState, Quorum, Strip, Timestamp, Underway, Zxid,
-    driver::{DriverKind, Layout},
-    member::{PeerType, PodFacts, Seen, Source, Srvr},
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::{PeerType, PodFacts, Seen, Source, Srvr},
+    },
 };
 
 /// A healthy ensemble of three in `alpha/prod`.

@@ -10,7 +10,7 @@ mod risks;
 mod storage;
 mod unwanted;
 
-use app::model::{Health, Member, MemberState, Timestamp, finding::Finding};
+use menagerie_model::{Health, Member, MemberState, Timestamp, ensemble::finding::Finding};
 
 use super::projection::{self, Sight};
 use crate::observed::{ObservedEnsemble, Told};

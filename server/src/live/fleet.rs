@@ -5,17 +5,14 @@ mod order;
 
 use std::{collections::HashMap, hash::Hash, sync::Arc};
 
-use app::{
-    model::{
-        EnsembleName, EnsembleStatus, Health, Timestamp,
-        finding::Finding,
-        fleet::{Choice, ClusterState, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally},
-        operation::OperationRow,
-    },
-    words::Language,
-};
-
 use filter::Filter;
+use menagerie_i18n::Words;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, Language, Timestamp,
+    ensemble::finding::Finding,
+    fleet::{Choice, ClusterState, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally},
+    operation::OperationRow,
+};
 
 /// Open operations by ensemble; `None` when they could not be read.
 pub type Operations<'a> = Option<&'a HashMap<EnsembleName, OperationRow>>;
@@ -93,7 +90,7 @@ fn explained(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow
     }
     let explains = |finding: &&Finding| matches!(row.health, Health::Unknown | Health::Stopped) || finding.severity().needs_attention();
     let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
-    FleetRow { why: Language::ALL.map(|language| language.words().finding.facts(&worst, now)), ..row }
+    FleetRow { why: Language::ALL.map(|language| Words::of(language).finding.facts(&worst, now)), ..row }
 }
 
 /// Counts by health, of everything, before any filter.

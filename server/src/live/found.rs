@@ -2,10 +2,10 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, Health,
-    finding::Finding,
-    findings::{FindingGroup, Found, LISTED},
+    ensemble::finding::Finding,
+    fleet::findings::{FindingGroup, Found, LISTED},
 };
 
 /// The groups, without what does not count.

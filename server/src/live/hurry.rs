@@ -5,7 +5,7 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 use tokio::sync::Notify;
 
 /// Wishes to be asked at once.

@@ -5,7 +5,7 @@ use std::{
     sync::{Mutex, MutexGuard, PoisonError},
 };
 
-use app::model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
+use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
 
 /// Gaps and elections kept for each ensemble; an operation on the largest one sees fewer.
 const KEPT: usize = 64;

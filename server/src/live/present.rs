@@ -9,7 +9,8 @@ use std::{
     time::Duration,
 };
 
-use app::model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
+use known::Ensembles;
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp};
 use tokio::{sync::watch, time::Instant};
 
 use super::{
@@ -17,7 +18,6 @@ use super::{
     underway::{self, OpenOperations},
 };
 use crate::observed::{Answer, Committed, ObservedEnsemble, ProbeMemory, Remembered};
-use known::Ensembles;
 
 /// So long an answer on the client port stands for that port, and so long a silent AdminServer is left alone.
 const PLAINLY_MS: i64 = 30_000;

@@ -8,11 +8,13 @@ mod member;
 mod totals;
 mod voters;
 
-use app::model::{Cell, EnsembleStatus, Health, Member, MemberState, Strip, Timestamp, finding::Finding, member::Srvr};
-
 pub(super) use elsewhere::named as named_elsewhere;
 pub(super) use leader::claims;
 pub(super) use member::cause;
+use menagerie_model::{
+    Cell, EnsembleStatus, Health, Member, MemberState, Strip, Timestamp,
+    ensemble::{finding::Finding, member::Srvr},
+};
 pub(super) use totals::Standing;
 pub(super) use voters::is_pod_of;
 

@@ -3,10 +3,8 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::{
-    model::{EnsembleStatus, action::ActionKind, search::Found},
-    words::Language,
-};
+use menagerie_i18n::Words;
+use menagerie_model::{EnsembleStatus, Language, action::ActionKind, fleet::search::Found};
 
 /// So many are found at most, and so many of the members of one search.
 const MOST: usize = 20;
@@ -84,7 +82,8 @@ fn deeds(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u
 
 /// The deed that a word begins, in any language.
 fn deed(word: &str) -> Option<ActionKind> {
-    let says = |action: &ActionKind| Language::ALL.into_iter().any(|l| (l.words().plan.title_of)(*action).to_lowercase().starts_with(word));
+    let says =
+        |action: &ActionKind| Language::ALL.into_iter().any(|l| (Words::of(l).plan.title_of)(*action).to_lowercase().starts_with(word));
     let is_long = word.chars().count() >= NAMES_A_DEED || !word.is_ascii();
     ActionKind::ALL.into_iter().filter(|action| *action != ActionKind::Create && is_long).find(says)
 }

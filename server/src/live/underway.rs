@@ -3,11 +3,13 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     Cell, EnsembleName, EnsembleStatus, Strip, Timestamp, Underway,
     action::ActionKind,
-    finding::{DownCause, Finding},
-    member::UNSCHEDULABLE,
+    ensemble::{
+        finding::{DownCause, Finding},
+        member::UNSCHEDULABLE,
+    },
     operation::{OperationRow, OperationState},
 };
 

@@ -1,6 +1,6 @@
 //! The verdict's one word, from the arithmetic of the quorum and the findings. Where nobody could be asked, the word is "unknown".
 
-use app::model::{Health, finding::Finding};
+use menagerie_model::{Health, ensemble::finding::Finding};
 
 use super::projection::Standing;
 

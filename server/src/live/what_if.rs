@@ -2,9 +2,9 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     Cell, EnsembleStatus, Health, Member, Strip,
-    what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery},
+    fleet::what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery},
 };
 
 /// What is known of nodes, by cluster and name: the zone, and whether it is cordoned.
@@ -81,7 +81,7 @@ fn domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Domain> {
 
 #[cfg(test)]
 mod tests {
-    use app::model::storage::{Place, Storage};
+    use menagerie_model::ensemble::storage::{Place, Storage};
 
     use super::*;
     use crate::live::ensembles::{Example, ensemble};

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use app::model::{Permission, action::ActionKind, driver::DriverKind};
 use comfy_table::{ContentArrangement, Table, presets::NOTHING};
 use futures::future::join_all;
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
 use tokio::time::{sleep, timeout};
 
 use super::Report;

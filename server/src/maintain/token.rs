@@ -1,13 +1,11 @@
 //! `menagerie token create`: a program's account and a token of it, recorded in the audit like any other.
 
-use app::{
-    error::AppError,
-    model::{
-        access::{AccountKind, Binding},
-        audit::AuditAction,
-    },
-};
 use clap::Args;
+use menagerie_model::{
+    access::{AccountKind, Binding},
+    audit::AuditAction,
+    error::AppError,
+};
 use serde_json::json;
 use uuid::Uuid;
 

@@ -1,12 +1,10 @@
 //! The chart's rules for Prometheus and its dashboard for Grafana, made from the rules that Menagerie evaluates itself. A test writes both files anew
 //! where they differ, and fails.
 
-use app::{
-    model::{
-        alert::Rule,
-        gauge::{Gauge, Unit},
-    },
-    words::ENGLISH,
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    alert::Rule,
+    ensemble::gauge::{Gauge, Unit},
 };
 use serde_json::{Value, json};
 

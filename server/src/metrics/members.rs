@@ -2,7 +2,7 @@
 
 use std::{fmt::Write, sync::Arc};
 
-use app::model::{EnsembleName, EnsembleStatus, Timestamp, gauge::Gauge};
+use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::gauge::Gauge};
 
 /// The name of a gauge, and what it means.
 pub(super) fn named(gauge: Gauge) -> (String, &'static str) {

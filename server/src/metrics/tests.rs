@@ -1,12 +1,14 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Permission, Timestamp, Underway,
     action::ActionKind,
+    ensemble::{
+        member::{Load, Mntr, Source},
+        survey::{Crowd, Filling, Survey, Usage, Validity},
+    },
     fleet::ClusterState,
-    member::{Load, Mntr, Source},
     operation::OperationState,
-    survey::{Crowd, Filling, Survey, Usage, Validity},
 };
 
 use super::{LastBackup, Metrics, Snapshot};

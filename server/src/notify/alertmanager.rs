@@ -1,10 +1,10 @@
 //! Alerts for Alertmanager, which ends those that it does not hear of again.
 
-use app::model::{
+use futures::future::join_all;
+use menagerie_model::{
     alert::{Alert, DeliveryFault},
     timestamp::MINUTE,
 };
-use futures::future::join_all;
 use reqwest::Url;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};

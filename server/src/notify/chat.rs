@@ -1,7 +1,7 @@
 //! Messages for DingTalk, Feishu, WeCom and Teams. All are plain text, so that nothing from a log becomes markup.
 
-use app::model::alert::DeliveryFault;
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::alert::DeliveryFault;
 use reqwest::Url;
 use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};

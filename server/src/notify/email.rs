@@ -1,12 +1,12 @@
 //! Plain text by SMTP.
 
-use app::model::alert::DeliveryFault;
 use lettre::{
     AsyncSmtpTransport, AsyncTransport, Tokio1Executor,
     address::Envelope,
     message::{Mailbox, header::ContentType},
     transport::smtp::{self, authentication::Credentials, extension::ClientId},
 };
+use menagerie_model::alert::DeliveryFault;
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 use secrecy::{ExposeSecret, SecretString};

@@ -2,7 +2,7 @@
 
 use std::{error::Error, sync::LazyLock, time::Duration};
 
-use app::model::alert::DeliveryFault;
+use menagerie_model::alert::DeliveryFault;
 use reqwest::{Client, RequestBuilder, Url, header::CONTENT_TYPE, redirect::Policy};
 use tokio::time::timeout;
 

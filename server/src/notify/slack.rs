@@ -1,6 +1,6 @@
 //! Text for an incoming webhook of Slack, which Mattermost and Rocket.Chat take, too.
 
-use app::model::alert::DeliveryFault;
+use menagerie_model::alert::DeliveryFault;
 use reqwest::Url;
 use serde_json::json;
 

@@ -1,10 +1,10 @@
 //! JSON for programs, signed as Standard Webhooks are, so that their libraries verify it.
 
-use app::model::{
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::{
     Timestamp,
     alert::{Alert, DeliveryFault},
 };
-use base64::{Engine, engine::general_purpose::STANDARD};
 use reqwest::Url;
 use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};

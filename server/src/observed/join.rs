@@ -3,7 +3,10 @@
 
 use std::{cmp::Reverse, sync::Arc};
 
-use app::model::{MyId, driver::DriverKind, member::PeerType};
+use menagerie_model::{
+    MyId,
+    ensemble::{driver::DriverKind, member::PeerType},
+};
 
 use super::{Committed, EVENTS, ObservedEnsemble, ObservedMember};
 

@@ -1,6 +1,6 @@
 //! What the last lines of a member's log say of why it does not serve.
 
-use app::model::{MyId, ServerFault};
+use menagerie_model::{MyId, ServerFault};
 
 /// Nothing where no line is known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Whether a member's tree differs from the leader's, by ZooKeeper's own digests.
 
-use app::model::Zxid;
+use menagerie_model::Zxid;
 
 /// A member counts the transactions after which its tree was another one than the leader's, for as long as its server runs. While it catches up it may
 /// count many and be like the others again: one that differs goes on counting with every transaction.

@@ -1,6 +1,6 @@
 //! What is mounted into a member's pods, and where its server writes: together they tell whether its data outlives the pod.
 
-use app::model::storage::{Place, Storage};
+use menagerie_model::ensemble::storage::{Place, Storage};
 
 /// The folder below `dataDir` and `dataLogDir` that a server names when it is asked.
 const VERSION: &str = "/version-2";

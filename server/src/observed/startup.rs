@@ -1,6 +1,6 @@
 //! How the servers of an ensemble are started, as far as their objects say.
 
-use app::model::{MyId, finding::SkippedBy};
+use menagerie_model::{MyId, ensemble::finding::SkippedBy};
 
 /// Nothing is said of what is not known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

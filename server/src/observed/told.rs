@@ -1,6 +1,6 @@
 //! What members told of the ensemble as a whole.
 
-use app::model::{EnsembleName, MyId, Timestamp, Votes, member::PeerType};
+use menagerie_model::{EnsembleName, MyId, Timestamp, Votes, ensemble::member::PeerType};
 use serde::{Deserialize, Serialize};
 
 /// What members told of the ensemble as a whole. It outlives the pods that told it.

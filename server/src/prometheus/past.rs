@@ -1,10 +1,10 @@
 //! Numbers of members from ZooKeeper's own Prometheus provider, with the prefix `zk_` that OpenSaola's package adds or without it.
 
-use app::model::{
-    MyId, Timestamp,
-    series::{Metric, Series},
-};
 use futures::future::try_join_all;
+use menagerie_model::{
+    MyId, Timestamp,
+    ensemble::series::{Metric, Series},
+};
 
 use super::{Prometheus, PrometheusError, number};
 

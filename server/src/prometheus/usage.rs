@@ -5,11 +5,11 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{
-    Member,
-    survey::{Filling, Usage},
-};
 use futures::future::join_all;
+use menagerie_model::{
+    Member,
+    ensemble::survey::{Filling, Usage},
+};
 
 use super::{Found, Prometheus, PrometheusError, number};
 

@@ -13,14 +13,11 @@ mod token;
 mod why;
 
 pub use credential::{Credentials, Secrets};
-
-use app::{
+use menagerie_model::{
+    access::{Scope, Verb},
+    action::create::{Field, FieldFault},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{Scope, Verb},
-        audit::AuditAction,
-        create::{Field, FieldFault},
-    },
 };
 use serde_json::Value;
 

@@ -13,26 +13,25 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::{
+use menagerie_model::{
+    Timestamp,
+    access::{AccountKind, Binding, Role, Scope},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        Timestamp,
-        access::{AccountKind, Binding, Role, Scope},
-        audit::AuditAction,
-    },
 };
+pub use origin::counted;
+use password::Passwords;
 use secrecy::{ExposeSecret, SecretString};
+use seen::Seen;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::watch;
 use tracing::{info, warn};
 use uuid::Uuid;
-
-pub use crate::company::Returned;
-pub use origin::counted;
 pub use web_session::{PERSON, WebSessions};
 
 use super::access::{check, secret};
+pub use crate::company::Returned;
 use crate::{
     clock::Clock,
     company::Company,
@@ -41,8 +40,6 @@ use crate::{
     error::{Error, Result},
     store::{Account, Attempt, AuditIntent, AuditOutcome, Store},
 };
-use password::Passwords;
-use seen::Seen;
 
 /// For so long a link for the first administrator is good. A panel that starts again offers another one.
 const FIRST_LINK_MS: i64 = 86_400_000;

@@ -7,11 +7,13 @@ mod rules;
 
 use std::sync::Arc;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
-    alert::{Alert, Mute, Threshold},
-    alerts::{AlertRow, AlertsFrame, AlertsPage},
+    alert::{
+        Alert, Mute, Threshold,
+        page::{AlertRow, AlertsFrame, AlertsPage},
+    },
 };
 use tokio::sync::watch;
 

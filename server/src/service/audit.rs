@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     Verb,
     access::Scope,
     audit::{AuditEvent, AuditPage, AuditQuery, CHAIN, Chain},

@@ -10,14 +10,11 @@ mod snapshot;
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Rights,
+    backup::{Backup, BackupObstacle, BackupState, Backups, Restore, page::BackupsPage},
     error::AppError,
-    model::{
-        EnsembleName, Timestamp, Verb,
-        access::Rights,
-        backup::{Backup, BackupObstacle, BackupState, Backups, Restore},
-        page::BackupsPage,
-    },
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;

@@ -5,13 +5,15 @@ mod watches;
 
 use std::{collections::HashMap, time::Duration};
 
-use app::model::{
-    EnsembleName, Timestamp, Verb,
-    client::{ClientSession, Clients},
-    page::{Held, QueuePlace},
-    znode::{Stat, ZnodePath},
-};
 use futures::future::join_all;
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    ensemble::client::{ClientSession, Clients},
+    znode::{
+        Stat, ZnodePath,
+        page::{Held, QueuePlace},
+    },
+};
 use tokio::time::{Instant, timeout};
 
 use self::shared::Shared;
@@ -126,10 +128,10 @@ impl Services {
         }
     }
 
-    pub(super) fn places_of(&self, name: &EnsembleName, members: &[app::model::Member]) -> Vec<(Place, Option<u16>)> {
+    pub(super) fn places_of(&self, name: &EnsembleName, members: &[menagerie_model::Member]) -> Vec<(Place, Option<u16>)> {
         let Some(observed) = self.present.observed(name) else { return Vec::new() };
         let serving = members.iter().filter(|member| member.state.serves());
-        let place = |member: &app::model::Member| {
+        let place = |member: &menagerie_model::Member| {
             let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
             (Place { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port }, observed.admin_port)
         };

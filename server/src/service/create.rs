@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::Scope,
-        action::ActionKind,
-        create::{self, CreateFault, CreateForm, CreateOffer, CreateSpec, Field, FieldFault},
-        driver::DriverKind,
-        page::CreatePage,
-        plan::{self, Plan, PlanVerdict, create::Site},
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    action::{
+        ActionKind, create,
+        create::{CreateFault, CreateForm, CreateOffer, CreateSpec, Field, FieldFault},
+        forms::CreatePage,
     },
+    ensemble::driver::DriverKind,
+    error::AppError,
+    plan,
+    plan::{Plan, PlanVerdict, create::Site},
 };
 
 use super::{

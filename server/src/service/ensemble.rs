@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, EnsemblePage, EnsembleStatus, Verb,
+    access::Rights,
+    ensemble::{page::Ability, polling::Polling},
     error::AppError,
-    model::{EnsembleName, EnsemblePage, EnsembleStatus, Verb, access::Rights, ensemble::Ability, plan::GuardFact, polling::Polling},
+    plan::GuardFact,
 };
 
 use super::{Services, objects::hideable, plan::verb};

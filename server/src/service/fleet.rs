@@ -8,7 +8,7 @@ use std::{
     sync::Arc,
 };
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Shared, Verb,
     access::Scope,
     fleet::{ClusterState, FleetPage, FleetQuery, FleetRow},

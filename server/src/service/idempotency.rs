@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::{error::AppError, model::OperationId};
+use menagerie_model::{OperationId, error::AppError};
 use tokio::time::{Instant, sleep};
 
 pub use crate::store::KeptAnswer;

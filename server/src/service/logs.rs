@@ -5,16 +5,16 @@ mod source;
 
 use std::{io, time::Duration};
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, Verb,
-        log::LogEntry,
-        page::{LogPage, LogQuery},
-    },
-};
 use async_stream::try_stream;
 use futures::{StreamExt, future::join_all, stream};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Verb,
+    ensemble::{
+        log::LogEntry,
+        log_page::{LogPage, LogQuery},
+    },
+    error::AppError,
+};
 use tokio::time::timeout;
 
 use self::{

@@ -2,12 +2,10 @@
 
 mod secrets;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Permission, Verb,
     error::AppError,
-    model::{
-        EnsembleName, Permission, Verb,
-        manifest::{Manifest, ManifestQuery, ObjectRef},
-    },
+    kubernetes::manifest::{Manifest, ManifestQuery, ObjectRef},
 };
 
 use super::Services;

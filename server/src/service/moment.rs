@@ -1,6 +1,6 @@
 //! A time as people type it, browsers send it and links carry it.
 
-use app::error::AppError;
+use menagerie_model::error::AppError;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 use crate::error::{Error, Result};

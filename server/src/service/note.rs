@@ -5,7 +5,7 @@ mod view;
 
 use std::sync::Arc;
 
-use app::model::findings::Acceptance;
+use menagerie_model::fleet::findings::Acceptance;
 use tokio::sync::watch;
 
 use super::Services;

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, Permission, Verb,
-        action::ActionKind,
-        audit::AuditAction,
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Permission, Verb,
+    action::{
+        ActionKind,
         create::{Field, FieldFault, KeptVolumes},
-        driver::Layout,
+    },
+    audit::AuditAction,
+    ensemble::driver::Layout,
+    error::AppError,
+    fleet::{
         object_deed::ObjectDeed,
         objects::{HiddenRow, KeptRow, ObjectPlan, ObjectsPage},
-        operation::OperationState,
     },
+    operation::OperationState,
 };
 use serde_json::json;
 

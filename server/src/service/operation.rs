@@ -4,18 +4,20 @@
 mod confirm;
 mod refuse;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, OperationId, Verb,
-        action::ActionKind,
-        audit::AuditAction,
+use menagerie_model::{
+    EnsembleName, OperationId, Verb,
+    action::{
+        ActionKind,
         create::{CreateForm, Field, FieldFault},
-        operation::{OperationRow, OperationState, OperationWish},
-        page::{OperationPage, OperationQuery, OperationsPage},
-        plan::Intent,
         size::SizeFault,
     },
+    audit::AuditAction,
+    error::AppError,
+    operation::{
+        OperationRow, OperationState, OperationWish,
+        page::{OperationPage, OperationQuery, OperationsPage},
+    },
+    plan::Intent,
 };
 
 pub(super) use self::confirm::{checked, invalid};
@@ -80,7 +82,7 @@ impl Services {
 
     /// Whether scaling the ensemble as it is now must be confirmed by typing its name.
     pub fn scale_needs_typed_name(&self, name: &EnsembleName, to: u16) -> bool {
-        self.status_of(name).is_ok_and(|status| app::model::plan::scale::needs_typed_name(&status.strip, to))
+        self.status_of(name).is_ok_and(|status| menagerie_model::plan::scale::needs_typed_name(&status.strip, to))
     }
 
     fn to_be_typed(&self, name: &EnsembleName, intent: &Intent) -> String {
@@ -152,7 +154,7 @@ impl Services {
     }
 
     /// An operation, if its ensemble may be seen; else it is not there.
-    async fn visible_operation(&self, cx: &OpContext, id: &OperationId) -> Result<app::model::Operation> {
+    async fn visible_operation(&self, cx: &OpContext, id: &OperationId) -> Result<menagerie_model::Operation> {
         let none = || Error::new(AppError::NoOperation { id: id.0.clone() }, format!("could not find operation `{id}`"));
         let operation = self.store.find_operation(id).await?.ok_or_else(none)?;
         if cx.rights().may(Verb::View, &operation.row.ensemble) { Ok(operation) } else { Err(none()) }

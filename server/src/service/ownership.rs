@@ -1,6 +1,6 @@
 //! Which stored rows belong to the ensemble that has a name now. An earlier one of that name may have been another team's.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::{Rights, Scope},
 };

@@ -13,19 +13,16 @@ mod update;
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::Scope,
-        create::{Field, FieldFault, platform::PlatformLack},
-        package::{ClusterPackages, PackageDeed, PackageState, PackagesPage, operator::OperatorDeed},
-    },
-};
-
 pub use archive::UPLOAD;
 pub use deed::{Asked, Confirmed};
 pub use history::KeptActions;
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    action::create::{Field, FieldFault, platform::PlatformLack},
+    error::AppError,
+    package::{ClusterPackages, PackageDeed, PackageState, PackagesPage, operator::OperatorDeed},
+};
 pub use operator::AskedOperator;
 pub use settle::Settled;
 pub use update::ConfirmedUpdate;

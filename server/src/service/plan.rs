@@ -9,20 +9,17 @@ mod upgrade;
 
 use std::sync::Arc;
 
-use app::{
+pub(super) use dry_run::judged;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
+    action::{ActionKind, forms::RestartPage},
+    ensemble::driver::DriverKind,
     error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
-        action::ActionKind,
-        driver::DriverKind,
-        node::Node,
-        page::RestartPage,
-        plan::{self, GuardFact, Intent, Pace, Plan, PlanVerdict, RestartBy, Situation, restart::RestartWay},
-    },
+    kubernetes::node::Node,
+    plan,
+    plan::{GuardFact, Intent, Pace, Plan, PlanVerdict, RestartBy, Situation, restart::RestartWay},
 };
 use sha2::{Digest, Sha256};
-
-pub(super) use dry_run::judged;
 
 use self::asked::Asked;
 use super::Services;

@@ -1,15 +1,15 @@
 //! The pod template of an ensemble: read when somebody opens it, checked field by field, planned and asked for like every change.
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
-        action::ActionKind,
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
+    action::{
+        ActionKind,
         create::CreateFault,
-        page::PodTemplatePage,
-        plan::{Intent, Plan},
+        forms::PodTemplatePage,
         pod_template::{PodChange, PodForm, PodHome, PodObject, PresentPod, PresentVolume},
     },
+    error::AppError,
+    plan::{Intent, Plan},
 };
 
 use super::Services;

@@ -2,10 +2,7 @@
 
 use std::{future::Future, sync::Arc};
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, Timestamp, audit::AuditAction},
-};
+use menagerie_model::{EnsembleName, Timestamp, audit::AuditAction, error::AppError};
 use serde_json::Value;
 use tokio::task::JoinHandle;
 use tracing::error;

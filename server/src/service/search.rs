@@ -1,6 +1,6 @@
 //! One search over all that somebody may see. Ensembles, members and open operations come from memory; people from Postgres, for administrators.
 
-use app::model::{Verb, access::PeopleQuery, search::Found};
+use menagerie_model::{Verb, access::PeopleQuery, fleet::search::Found};
 
 use super::{Services, plan::verb};
 use crate::{context::OpContext, live};

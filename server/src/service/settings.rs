@@ -1,15 +1,15 @@
 //! The settings of an ensemble: read when somebody opens them, checked field by field, planned and asked for like every change.
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, OperationId, Permission, Verb,
-        action::ActionKind,
+use menagerie_model::{
+    EnsembleName, OperationId, Permission, Verb,
+    action::{
+        ActionKind,
         create::CreateFault,
-        page::ConfigurePage,
-        plan::{Intent, Plan},
+        forms::ConfigurePage,
         setting::{ConfigureForm, PresentSetting, SettingsHome, SettingsObject},
     },
+    error::AppError,
+    plan::{Intent, Plan},
 };
 
 use super::Services;

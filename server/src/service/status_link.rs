@@ -1,16 +1,14 @@
 //! Status pages. A link is the only right that its reader has, and it shows nothing but whether one ensemble is and was available.
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::{Fresh, Scope},
+    audit::AuditAction,
+    ensemble::status_link::{Availability, StatusLink, StatusLinkForm, StatusPage},
     error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::{Fresh, Scope},
-        audit::AuditAction,
-        status_link::{Availability, StatusLink, StatusLinkForm, StatusPage},
-        timestamp::DAY,
-    },
-    routes,
+    timestamp::DAY,
 };
+use menagerie_routes as routes;
 use serde_json::json;
 use uuid::Uuid;
 

@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use app::error::AppError;
+use menagerie_model::error::AppError;
 use uuid::Uuid;
 
 use super::Services;

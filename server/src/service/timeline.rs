@@ -2,11 +2,13 @@
 
 use std::{cmp::Reverse, ops::Range};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp, Verb,
-    past::PastState,
-    series::{Metric, Series},
-    timeline::{Entries, Event, RANGES, Then, TimelinePage, TimelineQuery},
+    ensemble::{
+        past::PastState,
+        series::{Metric, Series},
+        timeline::{Entries, Event, RANGES, Then, TimelinePage, TimelineQuery},
+    },
     timestamp::{DAY, HOUR, MINUTE},
 };
 

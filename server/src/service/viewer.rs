@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{EnsembleName, Verb, Viewer, access::Scope, fleet::ClusterState, operation::OperationRow};
+use menagerie_model::{EnsembleName, Verb, Viewer, access::Scope, fleet::ClusterState, operation::OperationRow};
 
 use super::{
     Services,

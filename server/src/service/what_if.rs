@@ -2,10 +2,10 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Verb,
-    node::{CORDONED, Node},
-    what_if::{WhatIfPage, WhatIfQuery},
+    fleet::what_if::{WhatIfPage, WhatIfQuery},
+    kubernetes::node::{CORDONED, Node},
 };
 
 use super::Services;

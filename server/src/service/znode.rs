@@ -26,28 +26,26 @@ mod view;
 
 use std::time::Duration;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, Verb,
-        page::{Held, ZnodePage},
-        znode::{Acl, DataView, PathFault, Stat, ZnodePath, ZnodeQuery},
-        znode_change::{MOST_BYTES, ZnodeDeed},
-    },
-};
-
-use futures::{StreamExt, TryStreamExt, stream};
-
-pub(super) use self::{restore::RestoreTarget, search::wanted};
-pub use crate::zk::znodes::Counter;
 pub use change::{Changed, Confirmed, invalid, is_of_clients};
 pub use export::Export;
 pub use follow::Following;
+use futures::{StreamExt, TryStreamExt, stream};
 pub use import::{FILE, Imported, substitute_acl, substitute_hidden_digests};
+use menagerie_model::{
+    EnsembleName, Verb,
+    error::AppError,
+    znode::{
+        Acl, DataView, PathFault, Stat, ZnodePath, ZnodeQuery,
+        change::{MOST_BYTES, ZnodeDeed},
+        page::{Held, ZnodePage},
+    },
+};
 pub use piece::{Piece, Record};
 
 use self::trouble::Trouble;
+pub(super) use self::{restore::RestoreTarget, search::wanted};
 use super::Services;
+pub use crate::zk::znodes::Counter;
 use crate::{
     context::OpContext,
     error::{Error, Result},

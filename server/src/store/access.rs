@@ -7,7 +7,7 @@ mod insert;
 mod list;
 mod tokens;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Role, Scope},
     znode::ZnodePath,

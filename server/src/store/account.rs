@@ -1,6 +1,6 @@
 //! Accounts. Passwords arrive here as argon2id hashes and in no other form.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};

@@ -2,13 +2,13 @@
 
 mod change;
 
-use app::model::{
+pub use change::AlertChange;
+use menagerie_model::{
     Timestamp,
     access::Scope,
     alert::{Alert, Delivery},
     timestamp::DAY,
 };
-pub use change::AlertChange;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 

@@ -3,13 +3,13 @@
 
 mod pace;
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
+use pace::{Count, FORGOTTEN_MS};
+pub use pace::{FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
 use sha2::{Digest, Sha256};
 use sqlx::{PgConnection, types::time::OffsetDateTime};
 
 use super::{Result, Store, error::ask};
-use pace::{Count, FORGOTTEN_MS};
-pub use pace::{FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
 
 /// Whether a password may be tried now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

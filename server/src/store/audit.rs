@@ -6,15 +6,14 @@ mod ledger;
 mod list;
 mod verify;
 
-use app::model::{
+pub(super) use ledger::{append_done, append_intent, outcome_of_operation};
+use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     audit::{AuditAction, AuditQuery, AuditResult},
 };
+pub use verify::ChainState;
 
 use crate::context::OpContext;
-
-pub(super) use ledger::{append_done, append_intent, outcome_of_operation};
-pub use verify::ChainState;
 
 /// The first field of a query that means nothing, if any.
 pub fn audit_fault(query: &AuditQuery) -> Option<String> {
@@ -102,7 +101,7 @@ pub struct AuditOutcome {
     pub at: Timestamp,
     /// How; `Started` is no end and is recorded as `Failed`.
     pub result: AuditResult,
-    /// The kind of the refusal or failure: [`app::error::AppError::key`] or a word of the same sort. `None` when done.
+    /// The kind of the refusal or failure: [`menagerie_model::error::AppError::key`] or a word of the same sort. `None` when done.
     pub refusal: Option<String>,
     /// State reached, as JSON; never secrets.
     pub after: Option<String>,

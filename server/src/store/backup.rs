@@ -1,6 +1,6 @@
 //! Which backups of ensembles there are. The files themselves are in the archive.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
     backup::{Backup, BackupState},
 };

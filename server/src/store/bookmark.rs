@@ -1,6 +1,6 @@
 //! Znodes that a person comes back to.
 
-use app::model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znode::ZnodePath};
 use uuid::Uuid;
 
 use super::{Result, Store, error::ask};

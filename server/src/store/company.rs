@@ -1,6 +1,6 @@
 //! People as the company's sign-in knows them, and what renews and ends their web sessions there.
 
-use app::model::{Timestamp, access::AccountKind, audit::AuditAction};
+use menagerie_model::{Timestamp, access::AccountKind, audit::AuditAction};
 use serde_json::{Value, json};
 use sqlx::{PgConnection, types::Uuid};
 

@@ -1,6 +1,6 @@
 //! Who belongs to each ensemble, as its members said last.
 
-use app::model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp};
 use sqlx::types::Json;
 
 use super::{Result, Store, error::ask};

@@ -1,6 +1,6 @@
 //! Credentials for ensembles. What is secret in them is encrypted with a key that is not in the database.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{Credential, CredentialId, Scheme, Scope, Verb},
 };

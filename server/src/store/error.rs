@@ -2,7 +2,7 @@
 
 use std::{future::Future, time::Duration};
 
-use app::error::AppError;
+use menagerie_model::error::AppError;
 
 /// What the store answers.
 pub type Result<T, E = Error> = std::result::Result<T, E>;

@@ -1,6 +1,6 @@
 //! Answers kept under the caller's own key, so that a retried request is carried out once.
 
-use app::model::{OperationId, Timestamp};
+use menagerie_model::{OperationId, Timestamp};
 use sqlx::types::Uuid;
 
 use super::{Result, Store, error::ask, storable};

@@ -1,6 +1,6 @@
 //! What people note: findings that they accept until a day, and views of the fleet.
 
-use app::model::{EnsembleName, Timestamp, findings::Acceptance};
+use menagerie_model::{EnsembleName, Timestamp, fleet::findings::Acceptance};
 use sqlx::types::Uuid;
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};

@@ -9,7 +9,7 @@ mod list;
 mod record;
 mod wish;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     operation::{OperationState, OperationWish, StepRecord, StepState, Trouble},
     plan::Plan,

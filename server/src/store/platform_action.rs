@@ -1,6 +1,6 @@
 //! Actions of OpenSaola as this panel saw them.
 
-use app::model::{EnsembleName, Timestamp, package::ActionRow};
+use menagerie_model::{EnsembleName, Timestamp, package::ActionRow};
 
 use super::{Result, Store, error::ask, storable};
 

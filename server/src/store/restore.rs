@@ -1,6 +1,6 @@
 //! Restores of backups, and how far they are.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
     access::Scope,
     backup::{Restore, RestoreGaps},

@@ -1,6 +1,6 @@
 //! Scopes as columns of a query: a row is shown if one of them covers it. Everything covers rows that belong to no ensemble, too.
 
-use app::model::access::Scope;
+use menagerie_model::access::Scope;
 
 /// Three arrays of one length, for `unnest`; absent parts are null.
 #[derive(Debug)]

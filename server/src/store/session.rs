@@ -1,6 +1,6 @@
 //! Web sessions by the SHA-256 of their id. What is in them is the business of whoever made them.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sha2::{Digest, Sha256};
 use sqlx::types::Uuid;
 

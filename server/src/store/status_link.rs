@@ -1,6 +1,6 @@
 //! Links to status pages, and what such a page needs of the past.
 
-use app::model::{EnsembleName, Health, Timestamp, Underway, access::Scope, status_link::StatusLink};
+use menagerie_model::{EnsembleName, Health, Timestamp, Underway, access::Scope, ensemble::status_link::StatusLink};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 

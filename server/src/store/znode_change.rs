@@ -1,10 +1,9 @@
 //! Changes of znodes with what brings them back. Who made them and how they ended stands in the audit.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
     audit::{AuditAction, AuditResult},
-    znode::ZnodePath,
-    znode_change::ZnodeChanged,
+    znode::{ZnodePath, change::ZnodeChanged},
 };
 
 use super::{AuditIntent, Error, Result, Store, audit::append_intent, error::ask};

@@ -1,6 +1,6 @@
 //! The first measurement of a tree on each day.
 
-use app::model::{EnsembleName, Timestamp, znode::usage::Usage};
+use menagerie_model::{EnsembleName, Timestamp, znode::usage::Usage};
 
 use super::{Result, Store, error::ask};
 

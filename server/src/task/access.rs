@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{access::Verb, audit::AuditAction};
+use menagerie_model::{access::Verb, audit::AuditAction};
 use serde_json::json;
 use tokio::{
     sync::mpsc,
@@ -53,7 +53,7 @@ pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Re
     }
 }
 
-fn intent(denial: Denial, at: app::model::Timestamp) -> AuditIntent {
+fn intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
     AuditIntent {
         at,
         actor: denial.actor,

@@ -3,7 +3,7 @@
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
-use app::model::package::ActionRow;
+use menagerie_model::package::ActionRow;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

@@ -10,8 +10,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::alert::Delivery;
 use futures::future::{join_all, join4};
+use menagerie_model::alert::Delivery;
 use tokio::{
     sync::Mutex,
     time::{sleep, timeout},

@@ -2,8 +2,8 @@
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
-use app::model::EnsembleName;
 use futures::{StreamExt, stream::FuturesUnordered};
+use menagerie_model::EnsembleName;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

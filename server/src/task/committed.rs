@@ -7,8 +7,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{EnsembleName, EnsembleStatus, MyId, member::PeerType};
 use futures::{StreamExt, stream};
+use menagerie_model::{EnsembleName, EnsembleStatus, MyId, ensemble::member::PeerType};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

@@ -7,9 +7,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{
-    EnsembleStatus, Permission, release,
-    setting::{SettingsHome, SettingsObject},
+use menagerie_model::{
+    EnsembleStatus, Permission,
+    action::setting::{SettingsHome, SettingsObject},
+    ensemble::release,
 };
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;

@@ -36,14 +36,13 @@ mod wait;
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::Operation;
+use menagerie_model::Operation;
 use tokio::{task::JoinSet, time::timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 
-use crate::service::Services;
-
 use self::{halt::Halt, run::Run};
+use crate::service::Services;
 
 /// Operations of other replicas that died are found within this time; our own requests wake the loop at once.
 const INTERVAL: Duration = Duration::from_secs(1);

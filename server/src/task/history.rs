@@ -6,7 +6,7 @@ mod recording;
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
-use app::model::timestamp::HOUR;
+use menagerie_model::timestamp::HOUR;
 use tokio::{
     sync::Mutex,
     time::{sleep, timeout},

@@ -7,8 +7,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{EnsembleStatus, Member, MemberState, Timestamp, finding::Finding};
 use futures::{StreamExt, stream};
+use menagerie_model::{EnsembleStatus, Member, MemberState, Timestamp, ensemble::finding::Finding};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

@@ -7,7 +7,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{EnsembleName, owner_trouble::OwnerTrouble};
+use menagerie_model::{EnsembleName, ensemble::owner_trouble::OwnerTrouble};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 

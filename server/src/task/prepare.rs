@@ -41,7 +41,7 @@ pub(crate) async fn first_admin(services: &Services, stop: &CancellationToken) {
 
 async fn offer_first(services: &Services) -> Result<()> {
     if let Some(secret) = services.accounts.offer_first().await? {
-        let page = app::routes::login_first(&secret);
+        let page = menagerie_routes::login_first(&secret);
         // Whoever logs little must still find it.
         warn!("nobody has an account yet. Make the first administrator within a day at {}{page}", services.config.address());
     }

@@ -6,8 +6,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use app::model::{EnsembleName, Member, Timestamp, survey::Crowd};
 use futures::{StreamExt, stream};
+use menagerie_model::{EnsembleName, Member, Timestamp, ensemble::survey::Crowd};
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 

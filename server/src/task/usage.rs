@@ -2,7 +2,7 @@
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
-use app::model::Health;
+use menagerie_model::Health;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

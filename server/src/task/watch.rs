@@ -3,7 +3,7 @@
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
-use app::model::{EnsembleName, driver::DriverKind};
+use menagerie_model::{EnsembleName, ensemble::driver::DriverKind};
 use tokio::time::{Instant, interval_at};
 use tokio_util::sync::CancellationToken;
 

@@ -8,7 +8,7 @@ mod snapshot;
 
 use std::time::Duration;
 
-use app::model::{MyId, Timestamp, member::Mntr};
+use menagerie_model::{MyId, Timestamp, ensemble::member::Mntr};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 pub use self::snapshot::{SnapshotError, snapshot};

@@ -4,7 +4,7 @@ mod trust;
 
 use std::sync::Arc;
 
-use app::model::access::{PemFault, TlsFault};
+use menagerie_model::access::{PemFault, TlsFault};
 use rustls::{
     AlertDescription, CertificateError, ClientConfig, Error,
     crypto::{CryptoProvider, ring},

@@ -1,6 +1,6 @@
 //! The answer to the four letter word `conf`, of which the directories and some settings are read.
 
-use app::model::survey::REPORTED_SETTINGS;
+use menagerie_model::ensemble::survey::REPORTED_SETTINGS;
 
 use super::refusal::{self, Refusal};
 use crate::observed::{Conf, Directories};

@@ -5,9 +5,8 @@ mod committed;
 
 use std::collections::BTreeMap;
 
-use app::model::{MyId, Votes, member::PeerType};
-
 pub use committed::committed;
+use menagerie_model::{MyId, Votes, ensemble::member::PeerType};
 
 /// The committed configuration (3.5 on). A standalone server has none.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::{io, time::Duration};
 
-use app::model::member::Mntr;
+use menagerie_model::ensemble::member::Mntr;
 use tokio::{
     io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt},
     time::{Instant, timeout, timeout_at},

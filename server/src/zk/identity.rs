@@ -1,10 +1,10 @@
 //! What an ACL permits a session, judged without asking a server.
 
-use app::model::{
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::{
     access::{Credential, Scheme},
     znode::Acl,
 };
-use base64::{Engine, engine::general_purpose::STANDARD};
 use secrecy::{ExposeSecret, SecretString};
 use sha1::{Digest, Sha1};
 
@@ -50,10 +50,10 @@ impl Identity {
 
 #[cfg(test)]
 mod tests {
-    use app::model::{
+    use menagerie_model::{
         Verb,
         access::{CredentialId, Scope},
-        znode_change::parse_acl,
+        znode::change::parse_acl,
     };
 
     use super::*;

@@ -6,7 +6,7 @@ mod json;
 mod known;
 mod secrets;
 
-use app::model::ServerFault;
+use menagerie_model::ServerFault;
 
 pub use self::{
     entries::Entries,

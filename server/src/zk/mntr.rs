@@ -1,7 +1,7 @@
 //! The answer to `mntr` and the same keys from the AdminServer's `monitor`. Servers tell four hundred keys and every client namespace adds
 //! more: only those that the model has are read, the rest is dropped unseen.
 
-use app::model::member::Mntr;
+use menagerie_model::ensemble::member::Mntr;
 
 use super::refusal::{self, Refusal};
 
@@ -90,7 +90,7 @@ fn small(value: &str) -> Option<u16> {
 
 #[cfg(test)]
 mod tests {
-    use app::model::member::{Load, Spent};
+    use menagerie_model::ensemble::member::{Load, Spent};
 
     use super::*;
 

@@ -4,7 +4,7 @@
 
 use std::{net::SocketAddr, time::Duration};
 
-use app::model::MyId;
+use menagerie_model::MyId;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, EnsembleUpdate, Error};

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
     access::{Credential, CredentialId, Scheme, TlsFault},
 };

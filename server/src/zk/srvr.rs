@@ -1,6 +1,6 @@
 //! The answer to `srvr`, the one word that every server from 3.4 to 3.9 answers by default. Pure text to values.
 
-use app::model::{Zxid, member::Srvr};
+use menagerie_model::{Zxid, ensemble::member::Srvr};
 
 use super::refusal::{self, Refusal};
 use crate::observed::Mode;

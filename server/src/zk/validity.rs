@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use app::model::{Timestamp, survey::Validity};
+use menagerie_model::{Timestamp, ensemble::survey::Validity};
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, Error, SignatureScheme,
     client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},

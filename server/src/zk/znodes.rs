@@ -14,9 +14,15 @@ mod write;
 
 use std::time::Duration;
 
-use app::model::znode::{Acl, Child, Stat, ZnodePath};
+pub use cache::{MAX_SHOWN_NAME_BYTES, NamesCache};
 use futures::future::join_all;
+pub use many::Answer;
+use menagerie_model::znode::{Acl, Child, Stat, ZnodePath};
+pub use sequence::Counter;
 use tokio::time::timeout;
+pub use walk::{Found, Step, Walk};
+pub use watch::Watches;
+pub use write::{Created, Missed, Write, WriteError};
 use zookeeper_client::Error;
 
 use super::{
@@ -24,12 +30,6 @@ use super::{
     relay,
     session::Session,
 };
-pub use cache::{MAX_SHOWN_NAME_BYTES, NamesCache};
-pub use many::Answer;
-pub use sequence::Counter;
-pub use walk::{Found, Step, Walk};
-pub use watch::Watches;
-pub use write::{Created, Missed, Write, WriteError};
 
 /// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(3);

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use app::model::Permission;
+use menagerie_model::Permission;
 
-use crate::support::asked::Asked;
-use crate::support::roles::given;
+use crate::support::{asked::Asked, roles::given};
 
 /// The panel of all tests, as `service-account.yaml` names it.
 const PANEL: &str = "system:serviceaccount:menagerie:menagerie";

@@ -1,7 +1,7 @@
 //! Our own bundle on a real node: it serves, it can be written again, its members join and leave by reconfig, and a lost volume is filled.
 
-use app::model::create::CreateSpec;
 use kube::api::{Patch, PatchParams};
+use menagerie_model::action::create::CreateSpec;
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 use server::{

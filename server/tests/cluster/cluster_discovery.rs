@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use app::model::driver::{DriverKind, Layout};
 use kube::api::DeleteParams;
+use menagerie_model::ensemble::driver::{DriverKind, Layout};
 use server::{
     cluster::DoorError,
     config::Route,

@@ -1,12 +1,11 @@
 //! What becomes of a new ensemble's data, as it was chosen when it was made: on real volumes, and in the pods of pravega's real operator.
 
-use app::model::{
-    create::CreateForm,
-    finding::Finding,
-    owner_trouble::OwnerTrouble,
+use kube::api::ListParams;
+use menagerie_model::{
+    action::create::CreateForm,
+    ensemble::{finding::Finding, owner_trouble::OwnerTrouble},
     plan::{GuardFact, Intent},
 };
-use kube::api::ListParams;
 use serde_json::json;
 
 use crate::{

@@ -1,6 +1,6 @@
 //! The first ensemble of a cluster that has none, by one click on the empty page.
 
-use app::model::{EnsembleName, operation::OperationState};
+use menagerie_model::{EnsembleName, operation::OperationState};
 
 use crate::support::{
     ensemble::TestEnsemble,
@@ -22,7 +22,7 @@ async fn an_empty_cluster_gets_its_first_ensemble_by_one_click() {
     let id = operation.strip_prefix("/operations/").unwrap_or_else(|| panic!("it led to {operation}"));
     let name = EnsembleName::new("test", &ensemble.namespace, "zookeeper");
     serves(&panel.panel.services, &name).await;
-    let ended = ended(&panel.panel.services, &app::model::OperationId(id.into()), 120).await;
+    let ended = ended(&panel.panel.services, &menagerie_model::OperationId(id.into()), 120).await;
     assert_eq!((ended.row.state, ended.row.ensemble), (OperationState::Succeeded, name));
 
     // A second click makes no second one: it leads to the plan, which says why.

@@ -4,23 +4,25 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        Health,
-        create::{CreateFault, CreateForm, Field, FieldFault},
-        driver::{DriverKind, Layout},
-        finding::Finding,
-        owner_trouble::OwnerTrouble,
-        package::{PackageDeed, PackageObstacle, PackageState},
-        plan::{Intent, Step},
-        pod_template::{PodFault, PodKey},
-        setting::{ConfigureForm, SettingFault, SettingKey, TypedSetting},
-    },
-};
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    Health,
+    action::{
+        create::{CreateFault, CreateForm, Field, FieldFault},
+        pod_template::{PodFault, PodKey},
+        setting::{ConfigureForm, SettingFault, SettingKey, TypedSetting},
+    },
+    ensemble::{
+        driver::{DriverKind, Layout},
+        finding::Finding,
+        owner_trouble::OwnerTrouble,
+    },
+    error::AppError,
+    package::{PackageDeed, PackageObstacle, PackageState},
+    plan::{Intent, Step},
 };
 use serde_json::{Value, json};
 use server::service::{
@@ -28,20 +30,20 @@ use server::service::{
     package::{Asked, Confirmed, ConfirmedUpdate, Settled},
 };
 
-use crate::create_data::{placed, pods_are_as_typed};
-use crate::support::{
-    ensemble::TestEnsemble,
-    operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
-    packages::{example, platform, tar_gz},
-    panel::{TestPanel, config, test_cluster},
-    people::program,
-    postgres::TestDatabase,
-    shell::Shell,
-    writer::Writer,
-};
 use crate::{
+    create_data::{placed, pods_are_as_typed},
     operation_configure,
     operation_pod_template::{self, wanted},
+    support::{
+        ensemble::TestEnsemble,
+        operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
+        packages::{example, platform, tar_gz},
+        panel::{TestPanel, config, test_cluster},
+        people::program,
+        postgres::TestDatabase,
+        shell::Shell,
+        writer::Writer,
+    },
 };
 
 fn form(ensemble: &TestEnsemble) -> CreateForm {
@@ -65,7 +67,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
 
 pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> server::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.push(app::model::create::VersionOffer {
+    config.versions.push(menagerie_model::action::create::VersionOffer {
         version: "3.7.2".into(),
         image: "saola.local/middleware/zookeeper:3.7.2".into(),
         driver: DriverKind::OpenSaola,

@@ -3,39 +3,42 @@
 
 use std::time::Duration;
 
-use app::error::AppError;
-use app::model::{
-    EnsembleName,
-    create::{CreateForm, Field},
-    driver::{DriverKind, Layout},
-    finding::Finding,
-    manifest::ManifestQuery,
-    operation::Condition,
-    operation::{OperationState, Trouble},
-    owner_trouble::OwnerTrouble,
-    plan::{GuardFact, Intent, Step},
-    pod_template::{PodForm, PodKey},
-    setting::{ConfigureForm, SettingKey, TypedSetting},
-};
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Patch, PatchParams},
 };
+use menagerie_model::{
+    EnsembleName,
+    action::{
+        create::{CreateForm, Field},
+        pod_template::{PodForm, PodKey},
+        setting::{ConfigureForm, SettingKey, TypedSetting},
+    },
+    ensemble::{
+        driver::{DriverKind, Layout},
+        finding::Finding,
+        owner_trouble::OwnerTrouble,
+    },
+    error::AppError,
+    kubernetes::manifest::ManifestQuery,
+    operation::{Condition, OperationState, Trouble},
+    plan::{GuardFact, Intent, Step},
+};
 use serde_json::{Value, json};
 use server::service::Services;
 
-use crate::support::{
-    ensemble::TestEnsemble,
-    labelled::{label, lost_under_way},
-    operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
-    panel::{TestPanel, config, test_cluster},
-    people::program,
-    postgres::TestDatabase,
-    writer::Writer,
-};
 use crate::{
     operation_configure,
     operation_pod_template::{self, wanted},
+    support::{
+        ensemble::TestEnsemble,
+        labelled::{label, lost_under_way},
+        operations::{admin, ask, ended, scaled, serves, story, succeeded, until},
+        panel::{TestPanel, config, test_cluster},
+        people::program,
+        postgres::TestDatabase,
+        writer::Writer,
+    },
 };
 
 /// A release whose image no node has and no registry gives.
@@ -61,7 +64,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
 
 pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> server::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.extend(["3.8.6", "3.9.4", NOWHERE].map(|version| app::model::create::VersionOffer {
+    config.versions.extend(["3.8.6", "3.9.4", NOWHERE].map(|version| menagerie_model::action::create::VersionOffer {
         version: version.into(),
         image: format!("docker.io/local/pravega-zookeeper:{version}"),
         driver: DriverKind::Pravega,

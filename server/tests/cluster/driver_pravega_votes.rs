@@ -1,11 +1,11 @@
 //! Members that pravega's real operator removes while clients are connected to them: the image's stop hook waits for the clients for longer than the
 //! grace period lasts, so the member is killed before it gave up its vote.
 
-use app::model::{
+use kube::api::{DynamicObject, PostParams};
+use menagerie_model::{
     operation::Condition,
     plan::{GuardFact, Intent},
 };
-use kube::api::{DynamicObject, PostParams};
 use serde_json::json;
 use zookeeper_client::Client;
 
@@ -70,6 +70,6 @@ async fn a_vote_that_a_killed_member_left_behind_is_taken_and_the_scale_goes_on(
     succeeded(&operation);
     println!("{}", story(&operation));
     assert_eq!(votes(), Some((3, 3)), "{}", story(&operation));
-    let agreed = |check: &app::model::operation::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
+    let agreed = |check: &menagerie_model::operation::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
     assert!(operation.steps.iter().flat_map(|record| &record.checks).any(agreed), "{}", story(&operation));
 }

@@ -1,31 +1,37 @@
 //! An ensemble of Stackable's, by its documented schema: its operator cannot be had here, so the test makes by hand what it would make, around real
 //! members. The panel writes its object and nothing else, waits, and says what it waits for.
 
-use app::error::AppError;
-use app::model::{
-    Health,
-    create::{CreateFault, CreateForm, Field, FieldFault, VersionOffer},
-    driver::DriverKind,
-    finding::Finding,
-    operation::Condition,
-    owner_trouble::{OwnerTrouble, UnheededChange},
-    plan::{GuardFact, Intent, RestartBy},
-    pod_template::PodKey,
-};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Patch, PatchParams},
 };
+use menagerie_model::{
+    Health,
+    action::{
+        create::{CreateFault, CreateForm, Field, FieldFault, VersionOffer},
+        pod_template::PodKey,
+    },
+    ensemble::{
+        driver::DriverKind,
+        finding::Finding,
+        owner_trouble::{OwnerTrouble, UnheededChange},
+    },
+    error::AppError,
+    operation::Condition,
+    plan::{GuardFact, Intent, RestartBy},
+};
 use serde_json::{Value, json};
 use server::service::Services;
 
-use crate::operation_pod_template::{self, wanted};
-use crate::support::{
-    ensemble::TestEnsemble,
-    operations::{admin, ask, ended, read, serves, succeeded, until},
-    panel::{TestPanel, config, test_cluster},
-    postgres::TestDatabase,
+use crate::{
+    operation_pod_template::{self, wanted},
+    support::{
+        ensemble::TestEnsemble,
+        operations::{admin, ask, ended, read, serves, succeeded, until},
+        panel::{TestPanel, config, test_cluster},
+        postgres::TestDatabase,
+    },
 };
 
 const KIND: &str = include_str!("../../../end2end/local/operators/stackable-crd.yaml");

@@ -1,8 +1,8 @@
 //! Operations with Kubernetes permissions in one namespace only.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
-    create::{CreateFault, CreateForm, Field, FieldFault},
+    action::create::{CreateFault, CreateForm, Field, FieldFault},
     plan::Intent,
 };
 use server::config::ClusterConfig;

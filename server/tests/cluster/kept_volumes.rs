@@ -1,13 +1,13 @@
 //! Volumes that a deletion kept: an ensemble of the name takes them over with their data, or they are deleted by the name typed.
 
-use app::model::{
+use kube::api::ListParams;
+use menagerie_model::{
+    action::create::{CreateFault, CreateForm, Field, FieldFault},
     audit::{AuditAction, AuditQuery, AuditResult},
-    create::{CreateFault, CreateForm, Field, FieldFault},
-    object_deed::ObjectDeed,
+    fleet::object_deed::ObjectDeed,
     plan::Intent,
     znode::ZnodeQuery,
 };
-use kube::api::ListParams;
 use server::service::Services;
 use zookeeper_client::{Acls, CreateMode};
 
@@ -61,7 +61,7 @@ async fn an_ensemble_takes_over_what_a_deletion_kept_and_what_nobody_wants_goes_
     left_by_deletion(services, &ensemble, &form(&name, 3), 3).await;
     let page = panel.get("/objects").await.text().await.unwrap();
     assert!(page.contains("Create ensemble with this data") && page.contains(&ensemble.namespace), "{page}");
-    let address = app::routes::object(&name, ObjectDeed::Remove).to_string();
+    let address = menagerie_routes::object(&name, ObjectDeed::Remove).to_string();
     let refused = panel.post(&address, &[("reason", "CHG-8"), ("typed", "zk-other")]).await;
     assert!(TestPanel::leads_to(&refused).contains("reason=CHG-8"), "{refused:?}");
     let done = panel.post(&address, &[("reason", "CHG-8"), ("typed", "zk")]).await;

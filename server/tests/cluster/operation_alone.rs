@@ -1,12 +1,12 @@
 //! Two panels that share no Postgres, or one cluster under two names: one of them changes an ensemble at a time.
 
-use app::model::{
+use k8s_openapi::api::coordination::v1::Lease;
+use kube::Api;
+use menagerie_model::{
     Operation, OperationId,
     operation::{OperationState, OperationWish, Trouble},
     plan::{GuardFact, Intent},
 };
-use k8s_openapi::api::coordination::v1::Lease;
-use kube::Api;
 use server::service::Services;
 
 use crate::support::{

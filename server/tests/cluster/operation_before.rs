@@ -1,14 +1,14 @@
 //! Before the first pod goes it is known that a new one can come: what would keep it away blocks the plan, and pauses an operation that runs.
 
-use app::model::{
-    node::Misfit,
-    operation::{OperationState, Trouble},
-    plan::{DiffLine, GuardFact, Intent, Plan, PlanVerdict},
-};
 use k8s_openapi::api::core::v1::{PersistentVolume, Pod, Secret};
 use kube::{
     Api,
     api::{DeleteParams, ListParams, Patch, PatchParams, PostParams},
+};
+use menagerie_model::{
+    kubernetes::node::Misfit,
+    operation::{OperationState, Trouble},
+    plan::{DiffLine, GuardFact, Intent, Plan, PlanVerdict},
 };
 use serde_json::{Value, json};
 use server::service::Services;
@@ -135,6 +135,6 @@ async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
         ..kept
     };
     secrets.create(&PostParams::default(), &again).await.unwrap();
-    services.wish(&admin(), &id, app::model::operation::OperationWish::Continue).await.unwrap();
+    services.wish(&admin(), &id, menagerie_model::operation::OperationWish::Continue).await.unwrap();
     succeeded(&until_state(services, &id, 240, |operation| !operation.row.state.open()).await);
 }

@@ -3,16 +3,16 @@
 
 use std::time::Duration;
 
-use app::model::{
-    EnsembleName, OperationId,
-    finding::Finding,
-    plan::{GuardFact, GuardOutcome, Intent, Plan, Step},
-    setting::{ConfigureForm, SettingChange, SettingKey, TypedSetting},
-};
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
     Api,
     api::{ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    EnsembleName, OperationId,
+    action::setting::{ConfigureForm, SettingChange, SettingKey, TypedSetting},
+    ensemble::finding::Finding,
+    plan::{GuardFact, GuardOutcome, Intent, Plan, Step},
 };
 use serde_json::{Value, json};
 use server::service::Services;
@@ -172,7 +172,7 @@ async fn a_value_that_somebody_else_wrote_since_the_plan_is_not_written_over() {
     maps.patch("zk-start", &PatchParams::default(), &by_hand).await.expect("somebody edits it");
 
     let refused = services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
-    assert_eq!(refused.kind, app::error::AppError::PlanOutdated);
+    assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);
     let anew = reviewed(services, &name, &form).await;
     let change = SettingChange { key: SettingKey::SyncLimit, before: Some("20".into()), after: Some("12".into()) };
     assert_eq!(anew.intent, Intent::Configure { changes: vec![change], later: true });

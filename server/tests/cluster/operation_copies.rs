@@ -3,17 +3,6 @@
 
 use std::time::Duration;
 
-use app::error::AppError;
-use app::model::{
-    EnsembleName, MemberState,
-    finding::Finding,
-    operation::{Condition, OperationState, Trouble},
-    plan::{
-        GuardFact, GuardOutcome, Intent, RestartBy,
-        copies::{Copies, Perishes},
-    },
-    znode::ZnodeQuery,
-};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{PersistentVolumeClaim, Service},
@@ -21,6 +10,17 @@ use k8s_openapi::api::{
 use kube::{
     Api,
     api::{DeleteParams, PostParams},
+};
+use menagerie_model::{
+    EnsembleName, MemberState,
+    ensemble::finding::Finding,
+    error::AppError,
+    operation::{Condition, OperationState, Trouble},
+    plan::{
+        GuardFact, GuardOutcome, Intent, RestartBy,
+        copies::{Copies, Perishes},
+    },
+    znode::ZnodeQuery,
 };
 use serde_json::{Value, json};
 use server::service::Services;
@@ -138,7 +138,7 @@ async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_o
     let id = ask(services, &birch, Intent::RESTART).await.expect("nothing speaks against it");
     let operation = ended(services, &id, 120).await;
     succeeded(&operation);
-    let kept = |record: &app::model::operation::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataKept);
+    let kept = |record: &menagerie_model::operation::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataKept);
     assert!(operation.steps.iter().any(kept), "{}", story(&operation));
     assert!(has_znodes(services, &birch).await);
 }

@@ -1,14 +1,14 @@
 //! An ensemble whose creation was given up, and that came up all the same, is protected like any other: members that lose their volumes never found an
 //! empty one.
 
-use app::model::{
-    EnsembleName,
-    operation::{OperationState, Trouble},
-};
 use k8s_openapi::api::core::v1::{ConfigMap, Pod, ResourceQuota};
 use kube::{
     Api, ResourceExt,
     api::{DeleteParams, ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    EnsembleName,
+    operation::{OperationState, Trouble},
 };
 use serde_json::json;
 use server::{clock::Clock, config::Config, service::Services};

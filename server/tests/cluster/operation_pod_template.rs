@@ -3,15 +3,15 @@
 
 use std::time::Duration;
 
-use app::model::{
-    EnsembleName, OperationId,
-    node::Misfit,
-    operation::{Condition, OperationState, StepState, Trouble},
-    plan::{GuardFact, Plan, Step},
-    pod_template::{PodForm, PodKey, TypedPod},
-};
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{ListParams, Patch, PatchParams};
+use menagerie_model::{
+    EnsembleName, OperationId,
+    action::pod_template::{PodForm, PodKey, TypedPod},
+    kubernetes::node::Misfit,
+    operation::{Condition, OperationState, StepState, Trouble},
+    plan::{GuardFact, Plan, Step},
+};
 use serde_json::{Value, json};
 use server::service::Services;
 
@@ -53,7 +53,7 @@ pub async fn asked(services: &Services, name: &EnsembleName, form: &PodForm) -> 
     confirmed(async || reviewed(services, name, form).await, confirm).await.expect("nothing speaks against it")
 }
 
-async fn changed(services: &Services, name: &EnsembleName, form: &PodForm, seconds: u64) -> app::model::Operation {
+async fn changed(services: &Services, name: &EnsembleName, form: &PodForm, seconds: u64) -> menagerie_model::Operation {
     let id = asked(services, name, form).await;
     ended(services, &id, seconds).await
 }
@@ -213,6 +213,6 @@ async fn a_bad_field_is_named_at_every_door_and_what_somebody_else_wrote_is_not_
         json!({"spec": {"template": {"spec": {"containers": [{"name": "zookeeper", "env": [{"name": "HEAP_MB", "value": "100"}]}]}}}});
     ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Strategic(by_hand)).await.expect("somebody edits it");
     let refused = services.request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
-    assert_eq!(refused.kind, app::error::AppError::PlanOutdated);
+    assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);
     assert_eq!(ensemble.pod_uids().await, before, "nothing was restarted");
 }

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use app::model::{
+use kube::api::EvictParams;
+use menagerie_model::{
     Health, Votes,
     operation::{OperationState, OperationWish, StepState, Trouble},
     plan::{Guard, GuardFact, Intent, Step},
 };
-use kube::api::EvictParams;
 use server::{observed::Committed, service::Services};
 
 use crate::support::{
@@ -68,8 +68,8 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
     let watched = tokio::spawn(fewest_that_go_on(panel.panel.services.clone(), ensemble.pods()));
 
-    let restarts = |operation: &app::model::Operation| -> Vec<(String, StepState)> {
-        let restart = |record: &app::model::operation::StepRecord| match &record.step {
+    let restarts = |operation: &menagerie_model::Operation| -> Vec<(String, StepState)> {
+        let restart = |record: &menagerie_model::operation::StepRecord| match &record.step {
             Step::RestartMember { pod, .. } => Some((pod.clone(), record.state)),
             _ => None,
         };

@@ -1,16 +1,16 @@
 //! What is refused, and what people can ask of an operation that is under way.
 
-use app::{
-    error::AppError,
-    model::{
-        audit::{AuditQuery, AuditResult},
+use kube::api::DeleteParams;
+use menagerie_model::{
+    action::{
         create::{Field, FieldFault},
-        operation::{OperationState, OperationWish, StepState},
-        plan::{GuardFact, Intent, Step},
         size::SizeFault,
     },
+    audit::{AuditQuery, AuditResult},
+    error::AppError,
+    operation::{OperationState, OperationWish, StepState},
+    plan::{GuardFact, Intent, Step},
 };
-use kube::api::DeleteParams;
 
 use crate::support::{
     ensemble::TestEnsemble,

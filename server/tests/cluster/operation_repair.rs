@@ -1,15 +1,17 @@
 //! A change of an ensemble of our own making that comes to nothing at its first member: the others go on, nothing spreads what failed, and one deed leads
 //! back to what they serve by.
 
-use app::model::{
+use kube::api::ListParams;
+use menagerie_model::{
     EnsembleName,
-    action::ActionKind,
+    action::{
+        ActionKind,
+        setting::{ConfigureForm, SettingKey, TypedSetting},
+    },
     operation::{Operation, OperationState},
     plan::{GuardFact, Intent, Untried},
-    setting::{ConfigureForm, SettingKey, TypedSetting},
     znode::ZnodeQuery,
 };
-use kube::api::ListParams;
 use server::{config::Config, service::Services};
 
 use crate::{

@@ -1,12 +1,10 @@
 //! A member that is lost for good: what is left of it goes, and the others fill its successor, whoever runs the ensemble.
 
-use app::{
+use menagerie_model::{
+    EnsembleName, MyId, Quorum,
     error::AppError,
-    model::{
-        EnsembleName, MyId, Quorum,
-        plan::{GuardFact, Intent},
-        znode::ZnodeQuery,
-    },
+    plan::{GuardFact, Intent},
+    znode::ZnodeQuery,
 };
 use reqwest::StatusCode;
 use serde_json::json;

@@ -1,6 +1,6 @@
 //! An operation outlives its engine: the panel is killed with SIGKILL in the middle of a restart, and another one goes on where it stood.
 
-use app::model::{
+use menagerie_model::{
     Operation, OperationId,
     operation::{Condition, OperationState, StepState},
     plan::{Intent, Step},

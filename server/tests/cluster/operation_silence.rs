@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::{operation::StepState, plan::Intent};
+use menagerie_model::{operation::StepState, plan::Intent};
 
 use crate::support::{
     api_wire::ApiWire,

@@ -1,16 +1,15 @@
 //! Stopping an ensemble and starting it again: its pods go, its volumes do not, and the same voters come back with the same data. Where there is
 //! no order that keeps the data, it is blocked and said.
 
-use app::model::{
+use kube::api::{ListParams, Patch, PatchParams};
+use menagerie_model::{
     EnsembleName, Health, MemberState,
     action::ActionKind,
     audit::{AuditAction, AuditQuery, AuditResult},
-    driver::DriverKind,
-    finding::Finding,
+    ensemble::{driver::DriverKind, finding::Finding},
     plan::{GuardFact, GuardOutcome, Intent},
     znode::ZnodeQuery,
 };
-use kube::api::{ListParams, Patch, PatchParams};
 use reqwest::StatusCode;
 use serde_json::json;
 use server::service::Services;
@@ -149,7 +148,7 @@ async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_pan
     panel.sign_in().await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&create(services, &name, 1).await);
-    let address = app::routes::stop(&name).to_string();
+    let address = menagerie_routes::stop(&name).to_string();
     let plan = planned(services, &name, &Intent::Stop).await;
     let typed = async |typed: &str| {
         let form = [("typed", typed), ("reason", "CHG-9"), ("fingerprint", plan.fingerprint.as_str())];
@@ -170,7 +169,7 @@ async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_pan
     ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &nobody).await.expect("the number");
     until("it is called stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;
     until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
-    let html = panel.get(&app::routes::ensemble(&name).to_string()).await.text().await.unwrap();
+    let html = panel.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
     assert!(html.contains("No members are running.") && html.contains("/start\"") && !html.contains("/restart\""), "{html}");
     let plan = planned(services, &name, &Intent::Start).await;
     let counted = GuardFact::ComeBack { members: 1, noted: false };

@@ -3,16 +3,16 @@
 
 use std::time::Instant;
 
-use app::model::{
-    Operation, OperationId,
-    driver::RolloutHold,
-    operation::{Condition, OperationState, Trouble},
-    plan::{GuardFact, Intent, NoTrigger, RestartBy},
-};
 use k8s_openapi::api::apps::v1::ControllerRevision;
 use kube::{
     Api,
     api::{ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    Operation, OperationId,
+    ensemble::driver::RolloutHold,
+    operation::{Condition, OperationState, Trouble},
+    plan::{GuardFact, Intent, NoTrigger, RestartBy},
 };
 use serde_json::{Value, json};
 use server::store::Store;

@@ -1,16 +1,13 @@
 //! Changing ZooKeeper's version in an ensemble of our own making: the image is written once, members are restarted one by one, the leader last,
 //! while a client writes all the time.
 
-use app::{
+use menagerie_model::{
+    EnsembleName, MyId,
+    action::create::{CreateForm, VersionOffer},
+    ensemble::{driver::DriverKind, finding::Finding},
     error::AppError,
-    model::{
-        EnsembleName, MyId,
-        create::{CreateForm, VersionOffer},
-        driver::DriverKind,
-        finding::Finding,
-        operation::{Condition, OperationState, Trouble},
-        plan::{GuardFact, Intent, Step, upgrade::VersionChange},
-    },
+    operation::{Condition, OperationState, Trouble},
+    plan::{GuardFact, Intent, Step, upgrade::VersionChange},
 };
 use server::{config::Config, service::Services};
 

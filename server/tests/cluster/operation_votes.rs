@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use app::model::{
+use kube::api::{ListParams, Patch, PatchParams};
+use menagerie_model::{
     Operation,
     operation::StepState,
     plan::{Intent, Step},
 };
-use kube::api::{ListParams, Patch, PatchParams};
 use serde_json::json;
 
 use crate::support::{

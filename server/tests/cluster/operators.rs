@@ -3,15 +3,15 @@
 
 use std::time::Instant;
 
-use app::model::{
+use k8s_openapi::api::core::v1::ConfigMap;
+use kube::api::{Patch, PatchParams};
+use menagerie_model::{
     audit::{AuditQuery, AuditResult},
     package::{
         OperatorRow, PackageDeed,
         operator::{OperatorDeed, OperatorQuery},
     },
 };
-use k8s_openapi::api::core::v1::ConfigMap;
-use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 use server::service::{
     Services,

@@ -2,12 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use app::{
+use menagerie_model::{
+    audit::{AuditQuery, AuditResult},
     error::AppError,
-    model::{
-        audit::{AuditQuery, AuditResult},
-        package::{PackageDeed, PackageObstacle, PackageRow, PackageState},
-    },
+    package::{PackageDeed, PackageObstacle, PackageRow, PackageState},
 };
 use reqwest::Response;
 use serde_json::{Value, json};

@@ -2,11 +2,11 @@
 
 use std::{fs, sync::Arc, time::Duration};
 
+use menagerie_model::{Health, MemberState};
 use serde_json::json;
 use server::config::{BackupConfig, ClusterConfig, Route};
 use tokio::time::sleep;
 
-use crate::support::reader::{Reader, name_of};
 use crate::support::{
     api_wire::wired_kubeconfig,
     ensemble::TestEnsemble,
@@ -16,9 +16,9 @@ use crate::support::{
     panel::{TestPanel, config, test_cluster},
     people::program,
     postgres::TestDatabase,
+    reader::{Reader, name_of},
     shell::Shell,
 };
-use app::model::{Health, MemberState};
 
 const CHILDREN: usize = 4_000;
 

@@ -3,16 +3,18 @@
 
 use std::time::Duration;
 
-use app::model::{
-    EnsembleName,
-    finding::Finding,
-    owner_trouble::{EditedField, OwnerTrouble},
-    plan::{GuardFact, Intent},
-};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
     api::{DeleteParams, DynamicObject, Patch, PatchParams, PostParams},
+};
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{
+        finding::Finding,
+        owner_trouble::{EditedField, OwnerTrouble},
+    },
+    plan::{GuardFact, Intent},
 };
 use serde_json::{Value, json};
 use server::service::Services;

@@ -3,8 +3,10 @@
 
 use std::{fs, path::Path, time::Duration};
 
-use app::model::{EnsembleName, EnsembleStatus, Health, MyId, ServerFault, finding::Finding, object_deed::ObjectDeed};
 use kube::api::{DeleteParams, ListParams};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, MyId, ServerFault, ensemble::finding::Finding, fleet::object_deed::ObjectDeed,
+};
 use serde_json::Value;
 use server::config::Route;
 use tokio::time::{Instant, sleep};
@@ -156,10 +158,10 @@ async fn a_person_hides_what_is_no_ensemble_and_shows_it_again() {
     let site = sample("confluent-one-port").await;
     let name = site.name("lagoon");
     until(&panel, &name, |status| status.health == Health::Serves).await;
-    let page = panel.get(&app::routes::ensemble(&name).to_string()).await.text().await.unwrap();
+    let page = panel.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
     assert!(page.contains("Not ZooKeeper? Hide it"), "{page}");
     let declare = async |deed| {
-        let address = app::routes::object(&name, deed).to_string();
+        let address = menagerie_routes::object(&name, deed).to_string();
         assert!(panel.get(&address).await.text().await.unwrap().contains("menagerie.dev/zookeeper="));
         assert_eq!(TestPanel::leads_to(&panel.post(&address, &[("reason", "not ours")]).await), "/objects");
     };

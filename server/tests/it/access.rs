@@ -1,11 +1,11 @@
 //! People, roles and tokens through the doors: what may not be seen is neither listed nor counted, a change acts at once, secrets are shown once.
 
-use app::model::{
+use futures::StreamExt;
+use menagerie_model::{
     access::{AccountForm, TokenForm},
     audit::{AuditAction, AuditQuery, AuditResult},
     fleet::FleetQuery,
 };
-use futures::StreamExt;
 use reqwest::StatusCode;
 use tokio::time::{Duration, timeout};
 
@@ -95,7 +95,7 @@ async fn a_session_that_an_administrator_ends_is_over_at_once() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
-    let opened = app::model::access::PeopleQuery { open: mei.id.0.clone(), ..Default::default() };
+    let opened = menagerie_model::access::PeopleQuery { open: mei.id.0.clone(), ..Default::default() };
     let session = panel.panel.services.list_people(&actor::admin("admin"), &opened).await.unwrap().sessions.remove(0);
     panel.panel.services.end_session(&actor::admin("admin"), &mei.id, &session.key).await.unwrap();
     assert_eq!(TestPanel::leads_to(&mei.get("/").await), "/login");

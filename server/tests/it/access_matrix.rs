@@ -3,7 +3,7 @@
 mod objects;
 mod walk;
 
-use app::model::access::Verb;
+use menagerie_model::access::Verb;
 
 /// What an address needs.
 #[derive(Clone, Copy, Debug)]

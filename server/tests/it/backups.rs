@@ -5,7 +5,7 @@ mod ownership;
 
 use std::fs;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
     backup::{Backup, BackupState},
 };

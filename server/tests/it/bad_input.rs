@@ -1,7 +1,7 @@
 //! What people mistype and what others send, through the doors: a clear refusal that names the field, with everything typed still there, and
 //! never a server error.
 
-use app::model::plan::Intent;
+use menagerie_model::plan::Intent;
 use reqwest::{Response, StatusCode, Url};
 use server::config::ClusterConfig;
 use zookeeper_client::{Acls, CreateMode};

@@ -2,8 +2,8 @@
 
 use std::{fs, os::unix::fs::PermissionsExt, path::Path, time::Duration};
 
-use app::model::no_access::{NoAccess, ProgramEnd};
 use kube::config::Kubeconfig;
+use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 use secrecy::ExposeSecret;
 use serde_json::json;
 use server::{cluster::Cluster, config::Route};

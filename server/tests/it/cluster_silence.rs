@@ -6,8 +6,8 @@ use server::{cluster::Cluster, config::Route};
 use tempfile::NamedTempFile;
 use tokio::{task::JoinHandle, time::Instant};
 
-use crate::support::api_wire::wired_kubeconfig;
 use crate::support::{
+    api_wire::wired_kubeconfig,
     identity::{Identity, changed_kubeconfig},
     kube::{Site, watched},
     member_wire::{Mode, Wire},
@@ -24,7 +24,7 @@ async fn over_a_wire() -> (Wire, Arc<Cluster>, JoinHandle<()>, NamedTempFile) {
 
 async fn sees(site: &Site, cluster: &Cluster, replicas: u16) {
     let what = format!("{replicas} wanted members");
-    let now = app::model::Timestamp::from_ms(0);
+    let now = menagerie_model::Timestamp::from_ms(0);
     let seen = async || cluster.observe(&site.namespace, "zk-opted", now).pop().filter(|seen| seen.replicas == replicas).map(drop);
     site.until(&what, seen).await;
 }
@@ -41,11 +41,11 @@ async fn a_cluster_that_is_cut_off_is_silent_keeps_what_it_knew_and_heals() {
     wire.becomes(Mode::Cut);
     site.until("silence", async || cluster.silent_since()).await;
     site.write(&OPTED_IN.replace("zk-opted", "zk-later")).await;
-    assert!(!cluster.observe(&site.namespace, "zk-opted", app::model::Timestamp::from_ms(0)).is_empty(), "what it knew is gone");
+    assert!(!cluster.observe(&site.namespace, "zk-opted", menagerie_model::Timestamp::from_ms(0)).is_empty(), "what it knew is gone");
 
     wire.becomes(Mode::Whole);
     site.until("the end of the silence", async || cluster.silent_since().is_none().then_some(())).await;
-    let later = cluster.observe(&site.namespace, "zk-later", app::model::Timestamp::from_ms(0)).pop();
+    let later = cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop();
     assert!(later.is_some(), "it heals without what it missed");
     site.remove().await;
 }
@@ -60,7 +60,7 @@ async fn watches_that_died_quietly_are_made_anew_within_a_minute() {
     wire.forgets();
     let forgotten_at = Instant::now();
     site.write(&OPTED_IN.replace("zk-opted", "zk-later")).await;
-    let sees_later = || !cluster.observe(&site.namespace, "zk-later", app::model::Timestamp::from_ms(0)).is_empty();
+    let sees_later = || !cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).is_empty();
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert!(!sees_later(), "the wire still carries what it forgot");
     while !sees_later() {

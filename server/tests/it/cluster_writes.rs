@@ -2,12 +2,12 @@
 
 mod sizes;
 
-use app::model::EnsembleName;
 use k8s_openapi::api::core::v1::Namespace;
 use kube::{
     Api,
     api::{DeleteParams, PostParams},
 };
+use menagerie_model::EnsembleName;
 use serde_json::json;
 use server::{
     clock::Clock,

@@ -1,6 +1,6 @@
 //! The command as scripts use it: what it prints, and the code it ends with.
 
-use app::model::plan::Intent;
+use menagerie_model::plan::Intent;
 use serde_json::Value;
 
 use crate::support::{

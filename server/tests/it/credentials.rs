@@ -1,18 +1,15 @@
 //! Ensembles whose ACLs ask who a client is: read and changed with a credential, by those whom it is for and by nobody else.
 
-use app::{
+use menagerie_model::{
+    access::{Binding, Role, Scope},
     error::AppError,
-    model::{
-        access::{Binding, Role, Scope},
-        page::CompareQuery,
-        znode_change::ZnodeObstacle,
-    },
+    znode::{change::ZnodeObstacle, compare::CompareQuery},
 };
 use serde_json::json;
 
-use crate::support::credentials::{add, guarded, read};
 use crate::support::{
     actor,
+    credentials::{add, guarded, read},
     ensemble::{Shape, TestEnsemble},
     members::Members,
     operations::serves,

@@ -1,14 +1,11 @@
 //! What Kubernetes does not allow the panel is named before anything is done, and the rest works.
 
-use app::{
+use menagerie_model::{
+    Permission,
+    action::{ActionKind, create::CreateForm},
+    ensemble::driver::DriverKind,
     error::AppError,
-    model::{
-        Permission,
-        action::ActionKind,
-        create::CreateForm,
-        driver::DriverKind,
-        plan::{Guard, GuardFact, Intent, Plan},
-    },
+    plan::{Guard, GuardFact, Intent, Plan},
 };
 use server::config::Route;
 
@@ -137,7 +134,7 @@ async fn an_api_server_that_cannot_stream_lists_is_read_all_the_same() {
     let file = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
     let (cluster, watching) = watched(file.path().into(), Route::Auto, None).await;
     site.until("all of it", async || cluster.state().ready.then_some(())).await;
-    let now = app::model::Timestamp::from_ms(0);
+    let now = menagerie_model::Timestamp::from_ms(0);
     assert_eq!(cluster.observe(&site.namespace, "zk-opted", now).len(), 1);
     site.write(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
     site.until("what changes later", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;

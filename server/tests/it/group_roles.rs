@@ -1,6 +1,6 @@
 //! Roles from groups last only while the provider vouches for the person.
 
-use app::model::access::{GroupRuleForm, TokenForm};
+use menagerie_model::access::{GroupRuleForm, TokenForm};
 use serde_json::json;
 use server::config::Config;
 use sqlx::Executor;

@@ -13,7 +13,7 @@ use crate::support::{
 
 /// Sentences of the English catalogue that say more than a name, without placeholders.
 fn english() -> Vec<String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/src/words/en");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/i18n/src/en");
     let sources = fs::read_dir(folder).unwrap().map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap());
     let all = sources.flat_map(|source| {
         let lines = source.lines().filter(|line| !line.trim_start().starts_with("//")).map(str::to_owned).collect::<Vec<_>>();

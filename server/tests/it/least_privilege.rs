@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{Permission, action::ActionKind, driver::DriverKind, plan::RestartBy};
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 use server::cluster::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
 
 use crate::support::roles::given;

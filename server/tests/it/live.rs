@@ -2,17 +2,18 @@
 
 use std::time::Duration;
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, finding::Finding, znode::DataForm},
-};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::DeleteParams};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError, znode::DataForm,
+};
 use server::config::Route;
 use zookeeper_client::{Acls, Client, CreateMode};
 
-use crate::support::members::{Members, kube};
-use crate::support::reader::{Reader, name_of};
+use crate::support::{
+    members::{Members, kube},
+    reader::{Reader, name_of},
+};
 
 async fn kill(members: &Members, pod: &str) {
     let pods: Api<Pod> = Api::namespaced(kube().await, &members.namespace);

@@ -1,6 +1,6 @@
 //! What people note and take along: accepted findings, saved views, the audit as a file, and why somebody may not.
 
-use app::model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
 use serde_json::json;
 
 use crate::support::{
@@ -17,7 +17,7 @@ async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![members.cluster()])).await;
     panel.sign_in().await;
-    let (services, name) = (&panel.panel.services, app::model::EnsembleName::new("test", &members.namespace, "zk"));
+    let (services, name) = (&panel.panel.services, menagerie_model::EnsembleName::new("test", &members.namespace, "zk"));
     serves(services, &name).await;
     let scope = format!("test/{}", members.namespace);
     let (operator, viewer) = (program(&panel, "operator", &scope).await, program(&panel, "viewer", &scope).await);

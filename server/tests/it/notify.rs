@@ -2,8 +2,8 @@
 
 use std::sync::{Arc, Mutex};
 
-use app::model::{Timestamp, alert::DeliveryFault};
 use axum::{Router, http::Uri};
+use menagerie_model::{Timestamp, alert::DeliveryFault};
 use serde_json::Value;
 use server::{
     config::{ReceiverConfig, ReceiverKind},

@@ -1,24 +1,20 @@
-//! The links of `app::routes` match the pages that the server mounts.
+//! The links of `menagerie_routes` match the pages that the server mounts.
 //!
 //! Not a unit test of `app`, which would then have to compile every page a second time.
 
-use app::{
-    model::{
-        EnsembleName, OperationId, Verb,
-        audit::AuditQuery,
-        create::CreateForm,
-        fleet::FleetQuery,
-        object_deed::ObjectDeed,
-        package::{
-            PackageDeed,
-            operator::{OperatorDeed, OperatorForm},
-        },
-        page::{CompareQuery, FindQuery, OperationQuery, UsageQuery},
-        znode::ZnodeQuery,
-        znode_change::ZnodeDeed,
+use menagerie_model::{
+    EnsembleName, OperationId, Verb,
+    action::create::CreateForm,
+    audit::AuditQuery,
+    fleet::{FleetQuery, object_deed::ObjectDeed},
+    operation::page::OperationQuery,
+    package::{
+        PackageDeed,
+        operator::{OperatorDeed, OperatorForm},
     },
-    routes::*,
+    znode::{ZnodeQuery, change::ZnodeDeed, compare::CompareQuery, search::FindQuery, usage_page::UsageQuery},
 };
+use menagerie_routes::*;
 
 fn name() -> EnsembleName {
     EnsembleName::new("alpha eu", "orders", "zk-orders")

@@ -8,7 +8,7 @@ mod stored_json;
 
 use std::process::{Command, Stdio};
 
-use app::model::timeline::Event;
+use menagerie_model::ensemble::timeline::Event;
 use serde_json::Value;
 use server::maintain::verify_audit;
 

@@ -1,7 +1,7 @@
 //! The REST interface, as programs use it: lists in pieces, plans and operations, retries that act once, refusals that name what is wrong.
 
-use app::model::plan::Intent;
 use futures::StreamExt;
+use menagerie_model::plan::Intent;
 use serde_json::{Value, json};
 use tokio::time::{Duration, timeout};
 

@@ -1,10 +1,10 @@
 //! People and tokens over REST: everything that the access pages do, and every token that is not what it should be.
 
-use app::model::{
+use futures::StreamExt;
+use menagerie_model::{
     access::{Binding, Role, Scope, TokenForm},
     audit::AuditAction,
 };
-use futures::StreamExt;
 use serde_json::{Value, json};
 use server::store::{AccessChange, AuditIntent, NewToken};
 use sha2::{Digest, Sha256};

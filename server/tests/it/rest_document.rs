@@ -1,6 +1,6 @@
 //! The document: as committed, walked as a stranger and as an administrator, and never answered otherwise than it promises.
 
-use app::error::AppError;
+use menagerie_model::error::AppError;
 use serde_json::{Value, json};
 use server::http::api::document;
 

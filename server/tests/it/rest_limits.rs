@@ -2,8 +2,8 @@
 
 use std::{net::SocketAddr, time::Instant};
 
-use app::model::access::{AccountForm, TokenForm};
 use futures::future::join_all;
+use menagerie_model::access::{AccountForm, TokenForm};
 use server::config::{Config, LimitsConfig};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},

@@ -2,8 +2,8 @@
 
 use std::net::SocketAddr;
 
-use app::model::access::BindingId;
 use futures::StreamExt;
+use menagerie_model::access::BindingId;
 use reqwest::cookie::CookieStore;
 use server::config::{Config, LimitsConfig, ProbeConfig};
 use tokio::time::Duration;
@@ -95,7 +95,7 @@ async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
     let ci = program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await;
     let mut fleet = watch(&ci, "/events/ensembles", None).await;
     fleet.bundle().await;
-    let id = ask(services, &name, app::model::plan::Intent::RESTART).await.unwrap();
+    let id = ask(services, &name, menagerie_model::plan::Intent::RESTART).await.unwrap();
     let mut held = fleet.next(SOON).await.expect("who holds an ensemble is told");
     while held.data["operation"].is_null() {
         held = fleet.next(SOON).await.expect("who holds an ensemble is told");

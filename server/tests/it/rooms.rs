@@ -135,11 +135,7 @@ fn live_performs_no_input_or_output() {
 
 #[test]
 fn nothing_in_app_decides_by_role() {
-    let found: Vec<_> = lines_with(&root().join("../app/src"), &["Role::", ".may("], "model/change/access")
-        .into_iter()
-        // The catalogue names a role for people, which decides nothing.
-        .filter(|line| !line.contains("/words/") || line.contains(".may("))
-        .collect();
+    let found = lines_with(&root().join("../app/src"), &["Role::", ".may("], "");
     assert!(found.is_empty(), "roles outside of model::access:\n{}", found.join("\n"));
 }
 
@@ -148,69 +144,6 @@ fn nothing_in_app_decides_by_role() {
 fn a_title_is_taken_while_its_page_is_made() {
     let found = lines_with(&root().join("../app/src"), &["leptos_meta::Title", "<Title text"], "parts/page_title.rs");
     assert!(found.is_empty(), "titles beside PageTitle:\n{}", found.join("\n"));
-}
-
-#[test]
-fn the_model_knows_no_framework_and_no_clock() {
-    let found = lines_with(&root().join("../app/src/model"), &["leptos", "web_sys", "cfg(feature", "now_utc", "SystemTime"], "");
-    assert!(found.is_empty(), "model must stay words and rules:\n{}", found.join("\n"));
-}
-
-/// The floors of the model, the lowest first. Each knows those below it.
-const FLOORS: [&str; 3] = ["state", "change", "page"];
-
-/// What the model offers of a floor: its modules and the words that `model.rs` lifts out of them.
-fn offered(model: &str, floor: &str) -> HashSet<String> {
-    let group = model.split(&format!("pub use {floor}::{{")).nth(1).and_then(|rest| rest.split("\n};").next()).unwrap_or_default();
-    let words = group.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty() && *word != "self");
-    words.chain([floor]).map(str::to_owned).collect()
-}
-
-/// The first word of every path that begins at the model, in `use` lines and elsewhere.
-fn named_of_model(text: &str) -> HashSet<String> {
-    let code: String = text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
-    let word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
-    let mut found = HashSet::new();
-    for rest in code.split("crate::model::").skip(1) {
-        let Some(group) = rest.strip_prefix('{') else {
-            found.insert(word(rest));
-            continue;
-        };
-        let (mut depth, mut begins) = (0, true);
-        for (at, c) in group.char_indices() {
-            match c {
-                '{' => depth += 1,
-                '}' if depth == 0 => break,
-                '}' => depth -= 1,
-                ',' if depth == 0 => begins = true,
-                c if begins && !c.is_whitespace() => {
-                    found.insert(word(&group[at..]));
-                    begins = false;
-                }
-                _ => {}
-            }
-        }
-    }
-    found
-}
-
-#[test]
-fn each_floor_of_the_model_knows_only_those_below_it() {
-    let folder = root().join("../app/src/model");
-    let model = fs::read_to_string(root().join("../app/src/model.rs")).unwrap();
-    let mut wrong = Vec::new();
-    for (at, floor) in FLOORS.iter().enumerate() {
-        let above: HashSet<String> = FLOORS[at + 1..].iter().flat_map(|above| offered(&model, above)).collect();
-        assert!(above.len() > 5 || at == 2, "{floor}: {above:?}");
-        for path in sources(&folder.join(floor)) {
-            let named = named_of_model(&fs::read_to_string(&path).unwrap());
-            wrong.extend(named.intersection(&above).map(|word| format!("{} names {word}", path.display())));
-        }
-    }
-    assert!(wrong.is_empty(), "floors of the model that look up:\n{}", wrong.join("\n"));
-    let text = "use crate::model::{\n    EnsembleName,\n    plan::{self, Step},\n    state::pod,\n};\nfn f() -> crate::model::Quorum {}";
-    let expected = ["EnsembleName", "plan", "state", "Quorum"].map(str::to_owned);
-    assert_eq!(named_of_model(text), HashSet::from(expected));
 }
 
 /// Documents that name tests, beside the crate of the server.
@@ -225,7 +158,7 @@ fn tests_named(text: &str) -> Vec<&str> {
 }
 
 fn tests_there() -> HashSet<String> {
-    let folders = ["src", "tests", "../app/src"].map(|folder| root().join(folder));
+    let folders = ["src", "tests", "../app"].map(|folder| root().join(folder));
     let texts = folders.iter().flat_map(|folder| sources(folder)).map(|path| fs::read_to_string(path).unwrap());
     let named = |text: String| {
         let after = text.split("#[test]").skip(1).chain(text.split("#[tokio::test").skip(1)).map(str::to_owned).collect::<Vec<_>>();

@@ -2,12 +2,12 @@
 
 use std::time::{Duration, Instant};
 
-use app::model::{
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use menagerie_model::{
     Timestamp,
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},
 };
-use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use sqlx::Executor;
 
 use crate::support::{

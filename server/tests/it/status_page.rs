@@ -1,6 +1,6 @@
 //! What people learn of an ensemble without changing it: by a link, and by asking what if.
 
-use app::model::{EnsembleName, Health, past::PastState, timestamp::DAY};
+use menagerie_model::{EnsembleName, Health, ensemble::past::PastState, timestamp::DAY};
 use serde_json::json;
 use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;

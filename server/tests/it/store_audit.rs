@@ -1,6 +1,6 @@
 //! The audit ledger: append-only for everyone, one chain for all replicas, and whoever alters a row is found.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},

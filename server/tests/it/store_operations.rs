@@ -2,14 +2,13 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Operation, OperationId, Strip, Timestamp,
     access::Scope,
     audit::{AuditAction, AuditEvent, AuditQuery, AuditResult},
-    operation::{OperationState, OperationWish, StepState, Trouble},
-    page::OperationQuery,
+    ensemble::quorum::Cell,
+    operation::{OperationState, OperationWish, StepState, Trouble, page::OperationQuery},
     plan::{Intent, Plan, PlanVerdict, PlannedStep, Step},
-    quorum::Cell,
 };
 use server::store::{AuditIntent, BeginError, Ending, Lease, NewOperation, Progress, Store, Wished};
 
@@ -261,7 +260,8 @@ async fn pause_continue_and_abort_reach_the_engine_between_two_steps() {
     db.store.finish(&id, "b", &Ending::Aborted, &progress(&resumed, 1), at(7)).await.unwrap();
     assert_eq!(wish(OperationWish::Abort, 8).await, Wished::NotNow);
     let recorded: Vec<_> = events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
-    use {AuditAction as A, AuditResult as R};
+    use AuditAction as A;
+    use AuditResult as R;
     assert_eq!(recorded, [(A::Abort, R::Done), (A::Continue, R::Done), (A::Pause, R::Done), (A::Restart, R::Failed)]);
 }
 

@@ -1,16 +1,18 @@
 //! An incident is found afterwards, once, and numbers grow coarser with age without losing their peaks.
 
-use app::model::{
-    EnsembleName, Health, Timestamp,
-    series::{Metric, Series},
-    status::KubeEvent,
-    timeline::{Event, MemberEvent, TimelineQuery},
-    timestamp::{DAY, HOUR, MINUTE},
-};
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
     Api,
     api::{DeleteParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    EnsembleName, Health, Timestamp,
+    ensemble::{
+        series::{Metric, Series},
+        status::KubeEvent,
+        timeline::{Event, MemberEvent, TimelineQuery},
+    },
+    timestamp::{DAY, HOUR, MINUTE},
 };
 use serde_json::json;
 use server::{

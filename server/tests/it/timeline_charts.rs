@@ -1,8 +1,8 @@
 //! The charts of an incident, as the server draws them for a browser without scripts.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
-    series::{Metric, Series},
+    ensemble::series::{Metric, Series},
     timestamp::{DAY, HOUR, MINUTE},
 };
 use regex::Regex;

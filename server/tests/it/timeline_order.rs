@@ -1,10 +1,10 @@
 //! What happens within one second is listed in the order in which it happened.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
     access::Scope,
     alert::{AlertEvent, Rule},
-    timeline::{Event, TimelineQuery},
+    ensemble::timeline::{Event, TimelineQuery},
     timestamp::MINUTE,
 };
 use server::{clock::Clock, store::TimelineRow};

@@ -2,8 +2,8 @@
 
 use std::{collections::BTreeSet, io::Write};
 
-use app::model::{EnsembleName, access::GroupRuleId, timestamp::HOUR};
 use flate2::{Compression, write::DeflateEncoder};
+use menagerie_model::{EnsembleName, access::GroupRuleId, timestamp::HOUR};
 use serde_json::{Value, json};
 use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
@@ -36,8 +36,12 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
-    let readable =
-        TimelineRow::alert(&name.to_string().parse().unwrap(), Clock.now().plus_ms(-HOUR / 6), None, app::model::alert::AlertEvent::Fired);
+    let readable = TimelineRow::alert(
+        &name.to_string().parse().unwrap(),
+        Clock.now().plus_ms(-HOUR / 6),
+        None,
+        menagerie_model::alert::AlertEvent::Fired,
+    );
     database.store.keep_timeline(&[readable]).await.unwrap();
     let rows = format!(
         r#"insert into timeline (ensemble, kind, key, at, body) values

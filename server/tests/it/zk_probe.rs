@@ -2,13 +2,15 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
-use app::model::{
-    EnsembleName, EnsembleStatus, Health, MemberState,
-    driver::{DriverKind, Layout},
-    finding::{DownCause, Finding},
-    member::{PeerType, PodFacts},
-};
 use futures::FutureExt;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, MemberState,
+    ensemble::{
+        driver::{DriverKind, Layout},
+        finding::{DownCause, Finding},
+        member::{PeerType, PodFacts},
+    },
+};
 use server::{
     clock::Clock,
     cluster::{DoorError, MemberStream, Place},

@@ -1,6 +1,9 @@
 //! A write whose answer is lost: another session sees what became of it.
 
-use app::model::{EnsembleName, znode::ZnodePath, znode_change::ZnodeMode};
+use menagerie_model::{
+    EnsembleName,
+    znode::{ZnodePath, change::ZnodeMode},
+};
 use server::zk::{Browsing, session::Session, znodes::Write};
 
 use crate::support::{

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znode::ZnodePath};
 use server::zk::{
     Browsing,
     name_list::NameRange,

@@ -2,8 +2,8 @@
 
 use std::io::Write;
 
-use app::model::backup::BackupState;
 use flate2::{Compression, write::GzEncoder};
+use menagerie_model::backup::BackupState;
 use reqwest::RequestBuilder;
 use serde_json::json;
 

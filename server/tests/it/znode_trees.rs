@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use app::model::EnsembleName;
 use kube::api::DeleteParams;
+use menagerie_model::EnsembleName;
 use serde_json::Value;
 use tokio::process::Command;
 use zookeeper_client::{Acls, CreateMode};
 
-use crate::support::environment::program_path;
 use crate::support::{
     ensemble::TestEnsemble,
+    environment::program_path,
     members::{Members, connector},
     operations::{admin, serves, until},
     panel::{signed_in, signed_in_to, test_cluster},

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::access::{AccountKind, Binding, Role, Scope};
+use menagerie_model::access::{AccountKind, Binding, Role, Scope};
 use server::context::{Access, AccountEntry, Book, Denials, OpContext, Via};
 use tokio::sync::watch;
 use uuid::Uuid;

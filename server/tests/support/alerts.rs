@@ -1,6 +1,6 @@
 //! Servers that alert on the shared ensemble.
 
-use app::model::alert::Rule;
+use menagerie_model::alert::Rule;
 use serde_json::{Value, json};
 use server::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
 

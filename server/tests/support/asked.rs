@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use app::model::Permission;
+use menagerie_model::Permission;
 use serde::Deserialize;
 
 use super::environment::kubeconfig;

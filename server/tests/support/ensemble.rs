@@ -1,6 +1,5 @@
 //! A plain StatefulSet that Menagerie didn't create, in a namespace of its own. It is removed when dropped.
 
-use app::model::EnsembleName;
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{ConfigMap, Namespace, PersistentVolumeClaim, Pod, Service},
@@ -11,6 +10,7 @@ use kube::{
     api::PostParams,
     config::{KubeConfigOptions, Kubeconfig},
 };
+use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 use server::config::ClusterConfig;
 

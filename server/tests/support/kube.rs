@@ -2,13 +2,13 @@
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
-use app::model::{EnsembleName, create::CreateSpec};
 use k8s_openapi::api::core::v1::{ConfigMap, Namespace, Pod};
 use kube::{
     Api, Client,
     api::{DeleteParams, DynamicObject, Patch, PatchParams, PostParams},
     core::ApiResource,
 };
+use menagerie_model::{EnsembleName, action::create::CreateSpec};
 use secrecy::SecretString;
 use serde_json::json;
 use server::{

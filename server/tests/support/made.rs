@@ -1,8 +1,8 @@
 //! Ensembles that this panel makes, as small as they can be.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
-    create::{ClusterOffer, CreateForm},
+    action::create::{ClusterOffer, CreateForm},
     operation::Operation,
     plan::{Plan, PlanVerdict},
 };

@@ -2,13 +2,11 @@
 
 use std::time::Duration;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Health, Operation, OperationId,
     error::AppError,
-    model::{
-        EnsembleName, Health, Operation, OperationId,
-        operation::{OperationState, StepState},
-        plan::{Intent, Plan},
-    },
+    operation::{OperationState, StepState},
+    plan::{Intent, Plan},
 };
 use server::{context::OpContext, error::Error, service::Services};
 

@@ -2,8 +2,8 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
-use app::model::EnsembleStatus;
 use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
+use menagerie_model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
 use server::{
     Panel,
@@ -73,7 +73,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         session: server::config::SessionConfig { secure_cookie: false, ..Default::default() },
         probe: server::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
         operation: server::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
-        versions: vec![app::model::create::VersionOffer {
+        versions: vec![menagerie_model::action::create::VersionOffer {
             version: "3.9.4".into(),
             image: "docker.io/local/zookeeper:3.9.4".into(),
             driver: Default::default(),
@@ -82,7 +82,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         encryption_key_file: None,
         encryption_key: Some("a key for tests, as long as it must be".into()),
         znodes: server::config::ZnodesConfig {
-            secret: vec![app::model::znode::ZnodePath::parse("/secrets").unwrap()],
+            secret: vec![menagerie_model::znode::ZnodePath::parse("/secrets").unwrap()],
             measure_daily: false,
         },
         backup: Default::default(),

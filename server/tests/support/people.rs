@@ -1,6 +1,6 @@
 //! People of a running panel: added by its administrator, signed in through its door, each with a client of their own.
 
-use app::model::access::{AccountForm, AccountId, PeopleQuery, Role};
+use menagerie_model::access::{AccountForm, AccountId, PeopleQuery, Role};
 use reqwest::{Client, Method, RequestBuilder, Response, redirect::Policy};
 use serde_json::Value;
 

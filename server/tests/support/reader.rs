@@ -2,9 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::{
+use menagerie_model::{
+    EnsembleName, EnsembleStatus,
     error::AppError,
-    model::{EnsembleName, EnsembleStatus, page::ZnodePage, znode::ZnodeQuery},
+    znode::{ZnodeQuery, page::ZnodePage},
 };
 use server::{Panel, config::Route};
 use tokio::time::{Instant, sleep};

@@ -2,8 +2,8 @@
 
 use std::{collections::BTreeSet, path::Path};
 
-use app::model::Permission;
 use k8s_openapi::api::rbac::v1::ClusterRole;
+use menagerie_model::Permission;
 
 /// Returns the permissions of a file's roles.
 pub fn given(file: &str) -> BTreeSet<Permission> {

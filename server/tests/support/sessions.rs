@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, time::Duration};
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 use server::zk::{
     Browsing,
     session::{Host, Hosts, KnownAs, Opening, Session},

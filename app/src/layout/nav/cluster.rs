@@ -1,16 +1,17 @@
 //! A cluster beside the pages: whether its API answers, and how many ensembles it has.
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    Timestamp,
+    fleet::{ClusterState, FleetQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        Timestamp,
-        fleet::{ClusterState, FleetQuery},
-    },
-    routes,
+    i18n::words,
     state::{use_clock, use_live},
     ui::{Mark, Shape, drawn},
-    words::{number::thousands, words},
 };
 
 /// The cluster, as the stream last said; unknown once the stream is lost.

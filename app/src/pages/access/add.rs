@@ -1,13 +1,13 @@
 //! The form that adds an account. What was typed comes back in the address when it is refused.
 
 use leptos::prelude::*;
+use menagerie_model::access::{AccountForm, AccountKind, PeopleQuery, rule_book};
+use menagerie_routes as routes;
 
 use crate::{
-    model::access::{AccountForm, AccountKind, PeopleQuery, rule_book},
-    routes,
+    i18n::words,
     state::use_query,
     ui::{Choice, Field},
-    words::words,
 };
 
 /// The form.

@@ -1,17 +1,17 @@
 //! One account in full: its bindings and what can be done about it.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Timestamp,
+    access::{AccountId, AccountKind, AccountRow, BindingRow, PeopleQuery, SessionRow},
+};
+use menagerie_routes as routes;
 
 use super::add::roles;
 use crate::{
-    model::{
-        Timestamp,
-        access::{AccountId, AccountKind, AccountRow, BindingRow, PeopleQuery, SessionRow},
-    },
-    routes,
+    i18n::words,
     state::use_query,
     ui::{Badge, Field, Moment, Shape},
-    words::words,
 };
 
 /// The account.
@@ -66,7 +66,7 @@ fn Bound(row: BindingRow) -> impl IntoView {
 #[component]
 fn Bind(account: AccountId, scopes: Vec<String>) -> impl IntoView {
     let w = &words().access;
-    let typed = use_query::<crate::model::access::AccountForm>().get_untracked();
+    let typed = use_query::<menagerie_model::access::AccountForm>().get_untracked();
     view! {
         <form method="post" action=routes::account_change(&account, "bind").to_string() class="row binder">
             <Field name="role" label=w.people_page.role value=typed.role choices=roles(None)/>

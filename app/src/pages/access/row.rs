@@ -1,15 +1,15 @@
 //! One account in the list: what it is bound to, what it holds, when it was seen.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    Timestamp,
+    access::{AccountRow, Binding, PeopleQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        Timestamp,
-        access::{AccountRow, Binding, PeopleQuery},
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Badge, Shape},
-    words::words,
 };
 
 /// The row; its link opens the account above the list.

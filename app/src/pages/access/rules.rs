@@ -1,11 +1,11 @@
 //! The rule book: roles × verbs, as the server decides by it.
 
 use leptos::prelude::*;
+use menagerie_model::access::{Verb, rule_book};
 
 use crate::{
-    model::access::{Verb, rule_book},
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The table.

@@ -1,13 +1,10 @@
 //! People, tokens, sessions: pages beside each other.
 
 use leptos::prelude::*;
+use menagerie_model::access::{CompanyQuery, CredentialForm, PeopleQuery};
+use menagerie_routes as routes;
 
-use crate::{
-    model::access::{CompanyQuery, CredentialForm, PeopleQuery},
-    routes,
-    state::company,
-    words::words,
-};
+use crate::{i18n::words, state::company};
 
 /// The row of tabs; people stand in it for those who may see them.
 #[component]

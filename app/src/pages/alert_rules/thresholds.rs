@@ -1,16 +1,16 @@
 //! Where rules have other limits and durations, and the form that sets them.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::create,
+    alert::{Threshold, ThresholdForm},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        alert::{Threshold, ThresholdForm},
-        create,
-    },
+    i18n::words,
     pages::alerts::rule_choices,
-    routes,
     ui::{Field, Panel},
-    words::words,
 };
 
 /// Both; nothing where nothing is set and nothing can be.

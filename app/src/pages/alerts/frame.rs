@@ -1,15 +1,12 @@
 //! What the pages of alerts share: their tabs, and why nobody would be told.
 
 use leptos::prelude::*;
+use menagerie_model::alert::{Rule, ThresholdForm, page::AlertsFrame};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        alert::{Rule, ThresholdForm},
-        alerts::AlertsFrame,
-    },
-    routes,
+    i18n::words,
     ui::{Choice, Note, Shape},
-    words::words,
 };
 
 /// The tabs, of which that one is open.

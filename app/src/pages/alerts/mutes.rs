@@ -1,16 +1,16 @@
 //! What is muted, and the form that mutes more.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::create,
+    alert::{Mute, MuteForm},
+};
+use menagerie_routes as routes;
 
 use super::rule_choices;
 use crate::{
-    model::{
-        alert::{Mute, MuteForm},
-        create,
-    },
-    routes,
+    i18n::words,
     ui::{Choice, Field, Panel},
-    words::words,
 };
 
 /// Both; nothing where nothing is muted and nothing can be.

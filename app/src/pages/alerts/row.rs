@@ -1,18 +1,18 @@
 //! One alert in a list.
 
 use leptos::prelude::*;
+use menagerie_i18n::time::Span;
+use menagerie_model::{
+    Timestamp,
+    access::Scope,
+    alert::{Alert, MuteForm, Severity, page::AlertRow},
+    ensemble::timeline::TimelineQuery,
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        Timestamp,
-        access::Scope,
-        alert::{Alert, MuteForm, Severity},
-        alerts::AlertRow,
-        page::TimelineQuery,
-    },
-    routes,
+    i18n::words,
     ui::{Badge, Moment, Shape},
-    words::{time::Span, words},
 };
 
 /// One that fires, with what can be done about it.

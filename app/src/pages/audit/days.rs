@@ -1,15 +1,13 @@
 //! Days to choose, what is shown as a file, and the check of the chain.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        Timestamp,
-        audit::{AuditQuery, CHAIN},
-    },
-    routes,
-    words::words,
+use menagerie_model::{
+    Timestamp,
+    audit::{AuditQuery, CHAIN},
 };
+use menagerie_routes as routes;
+
+use crate::i18n::words;
 
 const DAY_MS: i64 = 86_400_000;
 

@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
+use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_routes as routes;
 
 use crate::{
-    model::audit::{AuditAction, AuditQuery, AuditResult},
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The row of filters.

@@ -1,12 +1,10 @@
 //! An event in full: state before and after, the request, the operation that followed, its place in the chain.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::audit::{AuditAction, AuditEvent, AuditQuery};
+use menagerie_routes as routes;
 
-use crate::{
-    model::audit::{AuditAction, AuditEvent, AuditQuery},
-    routes,
-    words::words,
-};
+use crate::i18n::words;
 
 /// The record.
 #[component]

@@ -1,16 +1,17 @@
 //! One event in the table; opened, its whole record stands below it.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    Timestamp,
+    audit::{AuditEvent, AuditQuery, AuditResult},
+};
+use menagerie_routes as routes;
 
 use super::opened::Opened;
 use crate::{
-    model::{
-        Timestamp,
-        audit::{AuditEvent, AuditQuery, AuditResult},
-    },
-    routes,
+    i18n::words,
     ui::{Badge, Dash, Shape},
-    words::{number::thousands, words},
 };
 
 impl From<AuditResult> for Shape {

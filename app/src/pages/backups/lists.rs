@@ -1,16 +1,16 @@
 //! The backups that are kept, and what came of restoring them.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    backup::{Backup, BackupState, Restore, page::BackupsPage},
+    znode::compare::CompareQuery,
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        backup::{Backup, BackupState, Restore},
-        page::{BackupsPage, CompareQuery},
-    },
+    i18n::words,
     parts::counters_behind,
-    routes,
     ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
-    words::words,
 };
 
 /// The backups.

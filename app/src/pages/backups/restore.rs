@@ -1,17 +1,16 @@
 //! The form that restores a backup into an empty ensemble.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::create::CreateForm,
+    backup::{Backup, BackupState, page::BackupsPage},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        backup::{Backup, BackupState},
-        create::CreateForm,
-        page::BackupsPage,
-    },
+    i18n::words,
     parts::ReasonField,
-    routes,
     ui::{Choice, Field, Panel},
-    words::words,
 };
 
 /// The form, where there is something to restore.

@@ -2,15 +2,15 @@
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
+use menagerie_model::{
+    Timestamp,
+    access::{CompanyPerson, CompanyQuery, GroupRule, GroupRuleForm, PeopleQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        Timestamp,
-        access::{CompanyPerson, CompanyQuery, GroupRule, GroupRuleForm, PeopleQuery},
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Icon, IconName},
-    words::words,
 };
 
 /// The last ones, and a way to find the others.

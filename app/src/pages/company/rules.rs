@@ -1,14 +1,14 @@
 //! The rules: which group gives which role. A new one gives nothing before somebody puts it into force.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::access::{EVERYBODY, GroupRule, GroupRuleForm};
+use menagerie_routes as routes;
 
 use crate::{
-    model::access::{EVERYBODY, GroupRule, GroupRuleForm},
+    i18n::words,
     pages::access::roles,
-    routes,
     state::use_query,
     ui::{Badge, Field, Shape},
-    words::words,
 };
 
 /// The table, and the form that adds to it.

@@ -1,16 +1,16 @@
 //! The fields of the form, each with its value, its default, and what is wrong with it.
 
 use leptos::prelude::*;
+use menagerie_model::action::{
+    create::Field as Name,
+    forms::ConfigurePage,
+    setting::{PresentSetting, SettingEffect, SettingKey},
+};
 
 use super::super::create::fault;
 use crate::{
-    model::{
-        create::Field as Name,
-        page::ConfigurePage,
-        setting::{PresentSetting, SettingEffect, SettingKey},
-    },
+    i18n::words,
     ui::{Field, Panel},
-    words::words,
 };
 
 const TIME: [SettingKey; 3] = [SettingKey::TickTime, SettingKey::InitLimit, SettingKey::SyncLimit];

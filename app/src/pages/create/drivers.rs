@@ -1,16 +1,18 @@
 //! Who shall run it, asked first: each driver with what it can and cannot do, and where its operator is.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::{
+        create::{ClusterOffer, Field as Name, platform::PlatformLack},
+        forms::CreatePage,
+    },
+    ensemble::driver::DriverKind,
+};
 
 use super::form::fault;
 use crate::{
-    model::{
-        create::{ClusterOffer, Field as Name, platform::PlatformLack},
-        driver::DriverKind,
-        page::CreatePage,
-    },
+    i18n::words,
     ui::{Mark, Panel, Shape},
-    words::words,
 };
 
 /// The choice.

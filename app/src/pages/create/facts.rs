@@ -1,14 +1,13 @@
 //! What the form as it was sent comes to: what it survives, and what it takes from the cluster.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::{create::CreateForm, size::SizeFault},
+    ensemble::driver::DriverKind,
+};
 
 use super::sizes::healthy;
-use crate::{
-    model::{create::CreateForm, driver::DriverKind, size::SizeFault},
-    parts::LargeStrip,
-    ui::Panel,
-    words::words,
-};
+use crate::{i18n::words, parts::LargeStrip, ui::Panel};
 
 /// The facts beside the form.
 #[component]

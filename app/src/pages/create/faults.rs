@@ -1,11 +1,11 @@
 //! What is wrong with the form, as links to its fields. It takes the focus, so that nobody searches.
 
 use leptos::prelude::*;
+use menagerie_model::action::create::CreateFault;
 
 use crate::{
-    model::create::CreateFault,
+    i18n::words,
     ui::{Mark, Shape},
-    words::words,
 };
 
 /// The summary; nothing where all is well.

@@ -1,15 +1,15 @@
 //! The fields of the form, each with what is wrong with it.
 
 use leptos::prelude::*;
+use menagerie_model::action::{
+    create::{ClusterOffer, CreateFault, Field as Name, Volumes},
+    forms::CreatePage,
+};
 
 use super::{pods::Pods, sizes::Sizes};
 use crate::{
-    model::{
-        create::{ClusterOffer, CreateFault, Field as Name, Volumes},
-        page::CreatePage,
-    },
+    i18n::words,
     ui::{Choice, Field, Panel},
-    words::words,
 };
 
 /// All fields.

@@ -1,6 +1,6 @@
 //! The form once more, unseen, below its review.
 
-use crate::model::create::CreateForm;
+use menagerie_model::action::create::CreateForm;
 
 /// What the confirming form carries: everything that was typed.
 pub fn fields(form: &CreateForm) -> Vec<(&'static str, String)> {

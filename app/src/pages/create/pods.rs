@@ -1,16 +1,16 @@
 //! What else the pod template of a new ensemble can have: folded, as most need none of it; open where something was typed.
 
 use leptos::prelude::*;
+use menagerie_model::action::{
+    create::{CreateForm, Field as Name},
+    forms::CreatePage,
+    pod_template::{PodKey, PodShape, PresentPod},
+};
 
 use super::form::fault;
 use crate::{
-    model::{
-        create::{CreateForm, Field as Name},
-        page::CreatePage,
-        pod_template::{PodKey, PodShape, PresentPod},
-    },
+    i18n::words,
     ui::{Choice, Field, Icon, IconName, Panel},
-    words::words,
 };
 
 /// Lines of a field that can have many.

@@ -1,18 +1,20 @@
 //! How many members, with what each size survives; and which version.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Cell, Strip,
+    action::{
+        create::{Field as Name, Preset},
+        forms::CreatePage,
+        size::SIZES,
+    },
+};
 
 use super::form::fault;
 use crate::{
-    model::{
-        Cell, Strip,
-        create::{Field as Name, Preset},
-        page::CreatePage,
-        size::SIZES,
-    },
+    i18n::words,
     parts::QuorumStrip,
     ui::{Choice, Field, Mark, Shape},
-    words::words,
 };
 
 /// The strip of so many healthy voters.

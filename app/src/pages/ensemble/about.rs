@@ -1,18 +1,18 @@
 //! Facts that seldom change: what manages it, where clients connect, why it was taken for ZooKeeper.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    backup::{BackupState, Backups},
+    ensemble::status_link::StatusLinkForm,
+    fleet::object_deed::ObjectDeed,
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        EnsembleName, Timestamp,
-        backup::{BackupState, Backups},
-        object_deed::ObjectDeed,
-        status_link::StatusLinkForm,
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Mark, Moment, Panel, Shape, drawn},
-    words::words,
 };
 
 /// The facts.

@@ -1,13 +1,13 @@
 //! What OpenSaola was asked to do to this ensemble, in its own words.
 
 use leptos::prelude::*;
+use menagerie_model::{Timestamp, package::ActionRow};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{Timestamp, package::ActionRow},
-    routes,
+    i18n::words,
     ui::{Ago, Icon, IconName, Panel, drawn},
-    words::words,
 };
 
 /// The list; nothing where it was asked for nothing.

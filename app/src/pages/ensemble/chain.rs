@@ -1,17 +1,17 @@
 //! Who owns the pods: each object from the one that a person declares down to the pods, with what it says of itself. Evidence, not verdict.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Timestamp,
+    ensemble::driver::{Layer, LayerCondition},
+    kubernetes::manifest::ManifestQuery,
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        EnsembleName, EnsembleStatus, Timestamp,
-        driver::{Layer, LayerCondition},
-        manifest::ManifestQuery,
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Panel, drawn},
-    words::words,
 };
 
 /// The chain.

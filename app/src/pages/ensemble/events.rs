@@ -1,12 +1,12 @@
 //! Recent events of Kubernetes about the ensemble's objects, in Kubernetes' own words.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
 
 use super::Shown;
 use crate::{
-    model::{Timestamp, status::KubeEvent},
+    i18n::words,
     ui::{Ago, Icon, IconName, Mark, Panel, Shape, drawn},
-    words::words,
 };
 
 /// Shown at once; the others a click away.

@@ -1,16 +1,18 @@
 //! What is not as it should be, worst first, each with what to do.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, EnsemblePage, Health, ServerFault,
+    action::ActionKind,
+    ensemble::{finding::Finding, log_page::LogQuery, owner_trouble::OwnerTrouble},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        EnsembleName, EnsemblePage, Health, ServerFault, action::ActionKind, finding::Finding, owner_trouble::OwnerTrouble, page::LogQuery,
-    },
+    i18n::words,
     parts::finding_shape,
-    routes,
     ui::{Icon, IconName, Mark, Panel, drawn},
-    words::words,
 };
 
 /// The findings. A calm day keeps their place, so that the first one moves nothing.
@@ -85,7 +87,7 @@ fn row(
     name: &EnsembleName,
     offered: Offered,
     log: Option<routes::Address>,
-    now: crate::model::Timestamp,
+    now: menagerie_model::Timestamp,
 ) -> impl IntoView + use<> {
     let w = &words().finding;
     let shape = finding_shape(finding);

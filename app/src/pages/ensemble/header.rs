@@ -1,14 +1,18 @@
 //! The title row: name, facts as tags, what may be done.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    action::ActionKind,
+    ensemble::{driver::DriverKind, page::Ability},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{EnsembleName, action::ActionKind, driver::DriverKind, ensemble::Ability},
+    i18n::words,
     parts::{EnsembleTitle, OperationChip},
-    routes,
     ui::{Icon, IconName, drawn},
-    words::words,
 };
 
 /// The row.

@@ -1,17 +1,18 @@
 //! What a member logged before it crashed. The page does not wait for it: without scripts there is the link.
 
 use leptos::{prelude::*, task::spawn_local};
+use menagerie_model::{
+    EnsembleName, Member,
+    ensemble::log_page::{LogPage, LogQuery},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        EnsembleName, Member,
-        page::{LogPage, LogQuery},
-    },
+    i18n::words,
     parts::LogLine,
-    routes, server_fns,
+    server_fns,
     ui::{Panel, drawn},
-    words::words,
 };
 
 const LINES: usize = 6;

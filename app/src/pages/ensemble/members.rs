@@ -1,13 +1,14 @@
 //! The members in a table: what each says it is, how far it has come, and where it runs. Each value knows when and by whom it was learnt.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::latency;
+use menagerie_model::{Cell, Member, MemberState, Timestamp};
 
 use super::Shown;
 use crate::{
-    model::{Cell, Member, MemberState, Timestamp},
+    i18n::words,
     parts::{MemberCell, ZxidText, shared_digits},
     ui::{Age, Dash, Number, Panel, drawn},
-    words::{number::latency, words},
 };
 
 /// The table.

@@ -1,14 +1,17 @@
 //! The newest operations on this ensemble.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    Timestamp,
+    operation::{OperationRow, page::OperationQuery},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{Timestamp, operation::OperationRow, page::OperationQuery},
+    i18n::words,
     parts::OperationBadge,
-    routes,
     ui::{Ago, Icon, IconName, Panel, drawn},
-    words::words,
 };
 
 /// The list.

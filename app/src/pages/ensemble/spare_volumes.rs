@@ -1,12 +1,15 @@
 //! Volumes that no wanted member has: what a smaller size left behind, or an earlier ensemble of the name. Nothing where there is none.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleStatus, Timestamp,
+    ensemble::{driver::Layout, member::SpareVolume},
+};
 
 use super::Shown;
 use crate::{
-    model::{EnsembleStatus, Timestamp, driver::Layout, member::SpareVolume},
+    i18n::words,
     ui::{Ago, Panel, drawn},
-    words::words,
 };
 
 /// The table, and how they are removed.

@@ -1,18 +1,16 @@
 //! The sections of this page and the pages beside it.
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    audit::AuditQuery,
+    ensemble::{log_page::LogQuery, timeline::TimelineQuery},
+    znode::ZnodeQuery,
+};
+use menagerie_routes as routes;
 
 use super::Shown;
-use crate::{
-    model::{
-        audit::AuditQuery,
-        page::{LogQuery, TimelineQuery},
-        znode::ZnodeQuery,
-    },
-    routes,
-    ui::drawn,
-    words::{number::thousands, words},
-};
+use crate::{i18n::words, ui::drawn};
 
 /// The row of tabs.
 #[component]

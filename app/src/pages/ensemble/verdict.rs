@@ -1,14 +1,14 @@
 //! What is so, what it means for the quorum, what is safe next, and every member.
 
 use leptos::prelude::*;
+use menagerie_model::{EnsemblePage, ensemble::page::Obstacle, plan::GuardFact};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{EnsemblePage, page::ensemble::Obstacle, plan::GuardFact},
+    i18n::words,
     parts::{Stalls, VerdictPanel},
-    routes,
     ui::{Icon, IconName, Shape, drawn},
-    words::words,
 };
 
 /// The verdict.

@@ -1,8 +1,10 @@
 //! Accepting findings of one kind: for which ensembles, why, and for how long.
 
 use leptos::prelude::*;
+use menagerie_model::EnsembleName;
+use menagerie_routes as routes;
 
-use crate::{model::EnsembleName, routes, state::use_returned, words::words};
+use crate::{i18n::words, state::use_returned};
 
 /// The form, folded until somebody wants it.
 #[component]

@@ -1,8 +1,10 @@
 //! What was accepted, until when and why.
 
 use leptos::prelude::*;
+use menagerie_model::fleet::findings::Acceptance;
+use menagerie_routes as routes;
 
-use crate::{model::findings::Acceptance, routes, ui::Panel, words::words};
+use crate::{i18n::words, ui::Panel};
 
 /// The list; nothing where nothing was accepted.
 #[component]

@@ -1,12 +1,12 @@
 //! What broke while the page is open. It lies over the page and not in it, so that nothing moves that somebody reads.
 
 use leptos::prelude::*;
+use menagerie_routes as routes;
 
 use super::shown::Shown;
 use crate::{
-    routes,
+    i18n::words,
     ui::{Age, Badge, Shape, drawn},
-    words::words,
 };
 
 /// So many are named; the others are counted.

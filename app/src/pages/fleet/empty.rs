@@ -1,15 +1,15 @@
 //! No rows: no cluster, no answer, no ensemble, or none that matches. These are different things and look different.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::create::CreateForm,
+    fleet::{FleetPage, FleetQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        create::CreateForm,
-        fleet::{FleetPage, FleetQuery},
-    },
-    routes,
+    i18n::words,
     ui::{Empty, IconName, erased},
-    words::words,
 };
 
 /// Says why there is no row, and the way on.

@@ -2,16 +2,17 @@
 
 use leptos::prelude::*;
 use leptos_router::{NavigateOptions, hooks::use_navigate};
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    ensemble::driver::DriverKind,
+    fleet::{Choice, ClusterState, Facets, FleetQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        driver::DriverKind,
-        fleet::{Choice, ClusterState, Facets, FleetQuery},
-    },
-    routes,
+    i18n::words,
     state::{use_query, when_typed},
     ui::{Icon, IconName},
-    words::{number::thousands, words},
 };
 
 type Pick = fn(&mut FleetQuery) -> &mut String;

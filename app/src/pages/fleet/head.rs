@@ -1,14 +1,14 @@
 //! The first sentence: the worst thing in the fleet, and what could not be seen.
 
 use leptos::prelude::*;
+use menagerie_model::action::create::CreateForm;
+use menagerie_routes as routes;
 
 use super::shown::Head;
 use crate::{
-    model::create::CreateForm,
-    routes,
+    i18n::words,
     state::use_clock,
     ui::{Icon, IconName, drawn},
-    words::words,
 };
 
 /// The title row.

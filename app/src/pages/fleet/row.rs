@@ -4,15 +4,15 @@ use leptos::{
     either::{Either, EitherOf3},
     prelude::*,
 };
+use menagerie_model::{Health, Timestamp, fleet::FleetRow};
+use menagerie_routes as routes;
 
 use super::shown::{Head, Row};
 use crate::{
-    model::{Health, Timestamp, fleet::FleetRow},
+    i18n::{language, words},
     parts::{OperationChip, QuorumStrip},
-    routes,
     state::use_live,
     ui::{Age, Badge, Dash, Number, Shape, drawn, remembered},
-    words::{language, words},
 };
 
 /// The row.

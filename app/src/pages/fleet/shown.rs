@@ -4,16 +4,13 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        EnsembleName, Health, Timestamp, Underway,
-        fleet::{ClusterState, FleetPage, FleetRow, Tally},
-        live::{FleetNews, News},
-    },
-    state::Announcer,
-    words::words,
+use menagerie_model::{
+    EnsembleName, Health, Timestamp, Underway,
+    fleet::{ClusterState, FleetPage, FleetRow, Tally},
+    live::{FleetNews, News},
 };
+
+use crate::{i18n::words, state::Announcer};
 
 /// What stands above the rows.
 #[derive(Clone, Debug, PartialEq)]
@@ -136,8 +133,9 @@ fn announce(before: (Health, Option<Underway>), row: &FleetRow, announcer: Annou
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::{Strip, ensemble::driver::DriverKind};
+
     use super::*;
-    use crate::model::{Strip, driver::DriverKind};
 
     fn row(name: &str, health: Health, since: i64) -> FleetRow {
         FleetRow {

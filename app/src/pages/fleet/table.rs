@@ -1,19 +1,19 @@
 //! The table of the fleet, its groups and its foot.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Health,
+    fleet::{FleetQuery, FleetRow, PAGE_ROWS, Sort},
+};
+use menagerie_routes as routes;
 
 use super::{
     row::RowView,
     shown::{Row, Shown},
 };
 use crate::{
-    model::{
-        Health,
-        fleet::{FleetQuery, FleetRow, PAGE_ROWS, Sort},
-    },
-    routes,
+    i18n::words,
     ui::{Pager, drawn},
-    words::words,
 };
 
 /// The table.

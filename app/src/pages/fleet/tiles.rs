@@ -1,16 +1,17 @@
 //! Ensembles counted by health; each tile filters by it.
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    Health,
+    fleet::{FleetQuery, Tally},
+};
+use menagerie_routes as routes;
 
 use super::shown::Head;
 use crate::{
-    model::{
-        Health,
-        fleet::{FleetQuery, Tally},
-    },
-    routes,
+    i18n::words,
     ui::{Badge, Mark, Shape, drawn},
-    words::{number::thousands, words},
 };
 
 /// The row of counts.

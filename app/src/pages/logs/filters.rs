@@ -1,12 +1,13 @@
 //! Which entries are shown.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{EnsembleName, log::LogLevel, page::LogQuery},
-    routes,
-    words::words,
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{log::LogLevel, log_page::LogQuery},
 };
+use menagerie_routes as routes;
+
+use crate::i18n::words;
 
 /// The form.
 #[component]

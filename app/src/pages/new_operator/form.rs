@@ -1,15 +1,15 @@
 //! The fields of a new operator, each with what is wrong with it.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::create::Field as Name,
+    package::operator::{OperatorPage, Topology},
+};
 
 use crate::{
-    model::{
-        create::Field as Name,
-        package::operator::{OperatorPage, Topology},
-    },
+    i18n::words,
     pages::create::fault,
     ui::{Field, Mark, Panel, Shape},
-    words::words,
 };
 
 /// All fields.

@@ -1,14 +1,14 @@
 //! Who asked and why, and what clients felt.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::audit::AuditQuery;
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::audit::AuditQuery,
+    i18n::words,
     parts::EnsembleTitle,
-    routes,
     ui::{Ago, Dash, Panel, drawn},
-    words::words,
 };
 
 /// The panels beside the steps.

@@ -1,17 +1,17 @@
 //! The title row, and what may be asked of the operation: plain forms, carried out between two steps.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    OperationId,
+    operation::{OperationState, OperationWish},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        OperationId,
-        operation::{OperationState, OperationWish},
-    },
+    i18n::words,
     parts::{EnsembleTitle, OperationBadge},
-    routes,
     ui::{Icon, IconName, drawn},
-    words::words,
 };
 
 /// The row.

@@ -6,17 +6,16 @@ use leptos::{
     either::{EitherOf3, EitherOf4},
     prelude::*,
 };
+use menagerie_model::{
+    Timestamp,
+    operation::{StepRecord, StepState, page::OperationPage},
+};
 
 use self::evidence::{evidence, held};
 use super::Shown;
 use crate::{
-    model::{
-        Timestamp,
-        operation::{StepRecord, StepState},
-        page::OperationPage,
-    },
+    i18n::words,
     ui::{Icon, IconName, Panel, SoFar, drawn},
-    words::words,
 };
 
 /// The list of steps.

@@ -1,14 +1,17 @@
 //! What the operation waits for, or where it stopped; what that means for the quorum; the members as they are now.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    ensemble::{finding::Finding, owner_trouble::OwnerTrouble},
+    operation::{OperationState, page::OperationPage},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{finding::Finding, operation::OperationState, owner_trouble::OwnerTrouble, page::OperationPage},
+    i18n::words,
     parts::{Stalls, VerdictPanel},
-    routes,
     ui::{Shape, drawn},
-    words::words,
 };
 
 /// The panel.

@@ -1,13 +1,13 @@
 //! One operation in the list.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{Timestamp, operation::OperationRow};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{Timestamp, operation::OperationRow},
+    i18n::words,
     parts::OperationBadge,
-    routes,
     ui::{Ago, SoFar},
-    words::words,
 };
 
 /// The row; a change swaps text in place.

@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-
-use crate::model::{live::News, operation::OperationRow, page::OperationsPage};
+use menagerie_model::{
+    live::News,
+    operation::{OperationRow, page::OperationsPage},
+};
 
 /// The list's signals.
 #[derive(Clone)]

@@ -1,17 +1,14 @@
 //! The table of operations and its foot; what came since waits there.
 
 use leptos::prelude::*;
+use menagerie_model::operation::page::{OperationQuery, OperationsPage};
+use menagerie_routes as routes;
 
 use super::{
     row::{Columns, Line},
     shown::Shown,
 };
-use crate::{
-    model::page::{OperationQuery, OperationsPage},
-    routes,
-    ui::Pager,
-    words::words,
-};
+use crate::{i18n::words, ui::Pager};
 
 /// Rows on one page, as the server cuts them.
 const PAGE: u32 = 50;

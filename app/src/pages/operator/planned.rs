@@ -1,11 +1,11 @@
 //! What a change of an operator means, what it writes, and the fields that it takes away on the way.
 
 use leptos::prelude::*;
+use menagerie_model::package::operator::{OperatorPlan, OwnField};
 
 use crate::{
-    model::package::operator::{OperatorPlan, OwnField},
+    i18n::words,
     ui::{Note, Panel, Shape},
-    words::words,
 };
 
 /// The plan, with the form below that asks for it.

@@ -1,8 +1,10 @@
 //! What the platform was asked to do to ensembles, also when it has collected it since.
 
 use leptos::prelude::*;
+use menagerie_model::package::ActionRow;
+use menagerie_routes as routes;
 
-use crate::{model::package::ActionRow, routes, words::words};
+use crate::i18n::words;
 
 /// Their table; nothing where there were none.
 #[component]

@@ -1,16 +1,16 @@
 //! The packages of one cluster, and what else the platform runs there.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    action::create::platform::PlatformLack,
+    package::{ClusterPackages, PackageState},
+};
+use menagerie_routes as routes;
 
 use super::{actions::Actions, operators::Operators, row::Row};
 use crate::{
-    model::{
-        create::platform::PlatformLack,
-        package::{ClusterPackages, PackageState},
-    },
-    routes,
+    i18n::words,
     ui::{Note, Shape},
-    words::words,
 };
 
 /// Its panel.

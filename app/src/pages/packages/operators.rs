@@ -1,12 +1,12 @@
 //! The operators that the platform runs in a cluster, with what can be done about each.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::package::{OperatorRow, operator::OperatorDeed};
+use menagerie_routes as routes;
 
 use crate::{
-    model::package::{OperatorRow, operator::OperatorDeed},
-    routes,
+    i18n::words,
     ui::{Badge, Shape},
-    words::words,
 };
 
 /// Their table.
@@ -14,7 +14,8 @@ use crate::{
 pub fn Operators(cluster: String, operators: Vec<OperatorRow>, can_manage: bool) -> impl IntoView {
     let w = &words().package;
     let create = can_manage.then(|| {
-        let href = routes::new_operator(&crate::model::package::operator::OperatorForm { cluster: cluster.clone(), ..Default::default() });
+        let href =
+            routes::new_operator(&menagerie_model::package::operator::OperatorForm { cluster: cluster.clone(), ..Default::default() });
         view! { <a class="btn s" href=href.to_string()>{words().operator.link}</a> }
     });
     let table = if operators.is_empty() {

@@ -1,15 +1,15 @@
 //! One package.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    package::{PackageDeed, PackageRow, PackageState},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        package::{PackageDeed, PackageRow, PackageState},
-    },
-    routes,
+    i18n::words,
     ui::{Badge, Shape},
-    words::words,
 };
 
 /// Its row.

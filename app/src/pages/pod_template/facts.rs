@@ -1,12 +1,9 @@
 //! What a change of the pod template brings about, and what cannot be changed.
 
 use leptos::prelude::*;
+use menagerie_model::action::pod_template::{PodObject, PresentVolume};
 
-use crate::{
-    model::pod_template::{PodObject, PresentVolume},
-    ui::Panel,
-    words::words,
-};
+use crate::{i18n::words, ui::Panel};
 
 /// Beside the form.
 #[component]

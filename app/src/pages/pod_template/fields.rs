@@ -1,16 +1,16 @@
 //! The fields of the form, each with its value, what it is for, and what is wrong with it.
 
 use leptos::prelude::*;
+use menagerie_model::action::{
+    create::Field as Name,
+    forms::PodTemplatePage,
+    pod_template::{PodKey, PodShape, PresentPod},
+};
 
 use super::super::create::fault;
 use crate::{
-    model::{
-        create::Field as Name,
-        page::PodTemplatePage,
-        pod_template::{PodKey, PodShape, PresentPod},
-    },
+    i18n::words,
     ui::{Choice, Field, Panel},
-    words::words,
 };
 
 const RESOURCES: [PodKey; 3] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb];

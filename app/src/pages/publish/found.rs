@@ -1,15 +1,15 @@
 //! What a check found: every fault at its file, what the package is, and what it would take away.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    EnsembleName,
+    package::{PackageCheck, PackageFault, Replaced},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        package::{PackageCheck, PackageFault, Replaced},
-    },
-    routes,
+    i18n::words,
     ui::{Note, Panel, Shape},
-    words::words,
 };
 
 /// The answer.

@@ -1,14 +1,15 @@
 //! Which member: all of them, of which those that serve can be chosen only where data differs.
 
 use leptos::prelude::*;
+use menagerie_model::{EnsemblePage, Member, action::ActionKind};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{EnsemblePage, Member, action::ActionKind},
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle},
-    routes, server_fns,
+    server_fns,
     state::use_ensemble_name,
     ui::{Loaded, Panel},
-    words::words,
 };
 
 /// The choice.

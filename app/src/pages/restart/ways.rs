@@ -1,16 +1,16 @@
 //! Who restarts the members: the ways that there are, each with its limits, and why one would do nothing.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    ensemble::driver::DriverKind,
+    plan::{RestartBy, restart::RestartWay},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        driver::DriverKind,
-        plan::{RestartBy, restart::RestartWay},
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The choice; where there is only one way it is not asked.

@@ -1,20 +1,23 @@
 //! Which size: the sizes on offer with what each survives.
 
 use leptos::prelude::*;
-
-use crate::{
-    error::AppError,
-    model::{
-        Cell, EnsemblePage, Strip,
-        action::ActionKind,
+use menagerie_model::{
+    Cell, EnsemblePage, Strip,
+    action::{
+        ActionKind,
         create::{Field, FieldFault},
         size::{SIZES, SizeFault},
     },
+    error::AppError,
+};
+use menagerie_routes as routes;
+
+use crate::{
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle, QuorumStrip},
-    routes, server_fns,
+    server_fns,
     state::use_ensemble_name,
     ui::{Loaded, Note, Panel, Shape},
-    words::words,
 };
 
 /// The choice; what was typed instead of a number is answered above it.

@@ -1,6 +1,11 @@
 //! A chart for each metric that members tell: the highest member, the others below it, and the day before.
 
 use leptos::prelude::*;
+use menagerie_i18n::{time::Span, timeline::quantity};
+use menagerie_model::ensemble::{
+    series::{Metric, Series},
+    timeline::TimelinePage,
+};
 
 use super::{
     Shown,
@@ -8,13 +13,7 @@ use super::{
     plot::{Axis, Plot},
     roles::key,
 };
-use crate::{
-    model::{
-        page::TimelinePage,
-        series::{Metric, Series},
-    },
-    words::{time::Span, timeline::quantity, words},
-};
+use crate::i18n::words;
 
 #[component]
 pub(super) fn Charts(shown: Shown) -> impl IntoView {

@@ -1,12 +1,13 @@
 //! The range, and the time to go back to.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{EnsembleName, page::TimelineQuery, timeline::RANGES},
-    routes,
-    words::words,
+use menagerie_model::{
+    EnsembleName,
+    ensemble::timeline::{RANGES, TimelineQuery},
 };
+use menagerie_routes as routes;
+
+use crate::i18n::words;
 
 #[component]
 pub(super) fn Controls(name: EnsembleName, query: TimelineQuery) -> impl IntoView {

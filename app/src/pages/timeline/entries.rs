@@ -1,17 +1,17 @@
 //! Things that happened. The time of each leads back to it.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    MemberState,
+    ensemble::timeline::{Entry, Event, MemberEvent},
+};
+use menagerie_routes as routes;
 
 use super::Shown;
 use crate::{
-    model::{
-        MemberState,
-        timeline::{Entry, Event, MemberEvent},
-    },
+    i18n::words,
     parts::OperationBadge,
-    routes,
     ui::{Icon, IconName, Mark, Moment, Shape},
-    words::words,
 };
 
 #[component]

@@ -1,9 +1,9 @@
 //! Paths over the page's time. The cursor follows the pointer, and a click goes back to its time; by keyboard the field for the time does that.
 
 use leptos::{ev::MouseEvent, prelude::*, web_sys::Element};
+use menagerie_model::timestamp::DAY;
 
 use super::Shown;
-use crate::model::timestamp::DAY;
 
 /// `paths` are classes with their data.
 #[component]

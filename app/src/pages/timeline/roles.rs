@@ -1,16 +1,14 @@
 //! A lane for each member: when it led, followed, and was out.
 
 use leptos::prelude::*;
+use menagerie_model::ensemble::series::{Line, Metric, ROLES};
 
 use super::{
     Shown,
     geometry::bars,
     plot::{Axis, Plot},
 };
-use crate::{
-    model::series::{Line, Metric, ROLES},
-    words::words,
-};
+use crate::i18n::words;
 
 const CLASSES: [&str; ROLES.len()] = ["r-stopped", "r-follows", "r-leads", "r-unknown", "r-lags", "r-syncs", "r-elects", "r-down"];
 

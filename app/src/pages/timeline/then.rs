@@ -1,21 +1,24 @@
 //! The ensemble as it was at the chosen time, and what changed before.
 
 use leptos::prelude::*;
-
-use super::{Shown, entries::EntryList};
-use crate::{
-    model::{
-        Timestamp,
-        page::LogQuery,
+use menagerie_i18n::timeline::quantity;
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        log_page::LogQuery,
         past::{PastMember, PastState},
         series::{Metric, Series},
         timeline::Then,
-        timestamp::MINUTE,
     },
+    timestamp::MINUTE,
+};
+use menagerie_routes as routes;
+
+use super::{Shown, entries::EntryList};
+use crate::{
+    i18n::words,
     parts::{MemberCell, QuorumStrip},
-    routes,
     ui::{Dash, Mark, Panel, Shape},
-    words::{timeline::quantity, words},
 };
 
 #[component]

@@ -1,14 +1,14 @@
 //! The form that makes a token. What was typed comes back in the address when it is refused.
 
 use leptos::prelude::*;
+use menagerie_model::access::{AccountId, Binding, TokenForm, least_of};
+use menagerie_routes as routes;
 
 use crate::{
-    model::access::{AccountId, Binding, TokenForm, least_of},
+    i18n::words,
     pages::access::roles,
-    routes,
     state::use_query,
     ui::{Choice, Field},
-    words::words,
 };
 
 /// The form; for whom it is can be chosen by those who may make tokens for programs.

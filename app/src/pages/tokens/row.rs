@@ -1,12 +1,13 @@
 //! One token: whose, what it may, when it was used, when it ends.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::time::Span;
+use menagerie_model::{Timestamp, access::TokenRow};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{Timestamp, access::TokenRow},
-    routes,
+    i18n::words,
     ui::{Ago, Badge, Shape},
-    words::{time::Span, words},
 };
 
 /// Less than this many days to its end is said loudly.

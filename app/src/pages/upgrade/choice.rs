@@ -1,21 +1,21 @@
 //! Which version: those on offer, the present one marked, each with what it would mean.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    action::{ActionKind, forms::UpgradePage},
+    plan::{
+        GuardOutcome,
+        upgrade::{UpgradeChoice, VersionChange},
+    },
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        action::ActionKind,
-        page::UpgradePage,
-        plan::{
-            GuardOutcome,
-            upgrade::{UpgradeChoice, VersionChange},
-        },
-    },
+    i18n::words,
     parts::{EnsemblePulse, EnsembleTitle},
-    routes, server_fns,
+    server_fns,
     state::use_ensemble_name,
     ui::{Loaded, Note, Panel, Shape},
-    words::words,
 };
 
 /// The choice.

@@ -1,15 +1,12 @@
 //! What stands at and below a znode that is changed with everything: how much it is, and the first paths.
 
 use leptos::prelude::*;
-
-use crate::{
-    model::{
-        znode::visible,
-        znode_change::{Below, ZnodeDeed},
-    },
-    ui::Panel,
-    words::words,
+use menagerie_model::znode::{
+    change::{Below, ZnodeDeed},
+    visible,
 };
+
+use crate::{i18n::words, ui::Panel};
 
 /// The panel.
 #[component]

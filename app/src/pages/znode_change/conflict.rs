@@ -1,17 +1,19 @@
 //! Somebody else wrote while this was being edited: what they changed, what saving would change now, and both at once where that is possible.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    plan::DiffLine,
+    znode::{
+        change::{Conflict, Written},
+        page::ZnodeChangePage,
+    },
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        page::ZnodeChangePage,
-        plan::DiffLine,
-        znode_change::{Conflict, Written},
-    },
+    i18n::words,
     parts::diff_line,
-    routes,
     ui::{Note, Shape},
-    words::words,
 };
 
 /// The panel.

@@ -1,16 +1,18 @@
 //! The fields of each change. What a person does not type goes along unseen: the version that they saw, and what they began with.
 
 use leptos::{either::EitherOf7, prelude::*};
+use menagerie_model::{
+    action::create::Field as FormField,
+    znode::{
+        change::{MOST_BYTES, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode},
+        page::ZnodeChangePage,
+    },
+};
 
 use super::Wrong;
 use crate::{
-    model::{
-        create::Field as FormField,
-        page::ZnodeChangePage,
-        znode_change::{MOST_BYTES, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode},
-    },
+    i18n::words,
     ui::{Choice, Field},
-    words::words,
 };
 
 /// The fields.

@@ -1,16 +1,18 @@
 //! What a search found, in the order of the tree.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    znode::{
+        search::{FindPage, Hit},
+        visible,
+    },
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName, Timestamp,
-        page::{FindPage, Hit},
-        znode::visible,
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Empty, IconName, drawn},
-    words::words,
 };
 
 /// The table.

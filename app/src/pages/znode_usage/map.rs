@@ -1,19 +1,14 @@
 //! The treemap. Its tiles are placed in per cent, so that their text keeps its size at any width. The table says the same to keyboards and screen readers.
 
 use leptos::prelude::*;
+use menagerie_model::znode::{usage::Measure, usage_page::UsagePage, visible};
 
 use super::{
     amount, change, size,
     tiles::{Tile, tiles},
     way_into,
 };
-use crate::{
-    model::{
-        page::UsagePage,
-        znode::{usage::Measure, visible},
-    },
-    words::words,
-};
+use crate::i18n::words;
 
 /// Between its shape on a desk and on a phone.
 const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 1.6, height: 1.0 };

@@ -1,18 +1,14 @@
 //! The branches in figures, and how these came about.
 
 use leptos::prelude::*;
+use menagerie_model::znode::{
+    usage::{Branch, Measure},
+    usage_page::UsagePage,
+    visible,
+};
 
 use super::{change, size, way_into};
-use crate::{
-    model::{
-        page::UsagePage,
-        znode::{
-            usage::{Branch, Measure},
-            visible,
-        },
-    },
-    words::words,
-};
+use crate::i18n::words;
 
 /// The table.
 #[component]

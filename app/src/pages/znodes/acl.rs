@@ -1,11 +1,11 @@
 //! Who may do what to the selected znode by its ACL, and whether that keeps anybody out.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::znode::Acl;
 
 use crate::{
-    model::znode::Acl,
+    i18n::words,
     ui::{Note, Panel, Shape},
-    words::words,
 };
 
 /// The panel.

@@ -1,16 +1,15 @@
 //! Where in the tree: each part of the path leads to its znode; any path can be typed.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    EnsembleName,
+    znode::{ZnodePath, ZnodeQuery, usage_page::UsageQuery, visible},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        page::UsageQuery,
-        znode::{ZnodePath, ZnodeQuery, visible},
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The bar.

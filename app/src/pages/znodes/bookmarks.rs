@@ -1,15 +1,15 @@
 //! The znodes that a person comes back to, each one click away.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    znode::{ZnodePath, visible},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        znode::{ZnodePath, visible},
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The row of them, and the way to add the selected znode.

@@ -1,12 +1,15 @@
 //! What was changed from here at and below the selected znode, each with its way back.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    znode::{change::ZnodeChanged, visible},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{EnsembleName, Timestamp, znode::visible, znode_change::ZnodeChanged},
-    routes,
+    i18n::words,
     ui::{Ago, Panel},
-    words::words,
 };
 
 /// The panel; nothing where nothing was changed.

@@ -4,16 +4,13 @@ use leptos::{
     either::{Either, EitherOf3},
     prelude::*,
 };
+use menagerie_model::znode::{DataForm, DataView, ZnodeQuery, page::ZnodePage, visible};
+use menagerie_routes as routes;
 
 use super::deeds::Deeds;
 use crate::{
-    model::{
-        page::ZnodePage,
-        znode::{DataForm, DataView, ZnodeQuery, visible},
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The panel.

@@ -1,17 +1,15 @@
 //! What can be done to the selected znode; where nothing can, why not.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::{
+    EnsembleName, Verb,
+    znode::{ZnodePath, change::ZnodeDeed, compare::CompareQuery, search::FindQuery},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName, Verb,
-        page::{CompareQuery, FindQuery},
-        znode::ZnodePath,
-        znode_change::ZnodeDeed,
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// The most frequent one as a button, the rest in a menu.

@@ -2,12 +2,9 @@
 //! it.
 
 use leptos::prelude::*;
+use menagerie_model::znode::page::{Held, ZnodePage};
 
-use crate::{
-    model::page::{Held, ZnodePage},
-    ui::Panel,
-    words::words,
-};
+use crate::{i18n::words, ui::Panel};
 
 /// The panel; nothing for a znode that lasts.
 #[component]

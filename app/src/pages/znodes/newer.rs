@@ -1,14 +1,14 @@
 //! Znodes on the page have changed since they were read. What is on screen stays until somebody asks for the new state: nothing jumps under a reader.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    live::{ZnodeNews, ZnodeNow},
+    znode::page::ZnodePage,
+};
 
 use crate::{
-    model::{
-        live::{ZnodeNews, ZnodeNow},
-        page::ZnodePage,
-    },
+    i18n::words,
     ui::{Note, Shape},
-    words::words,
 };
 
 /// The notice, while there is something newer.

@@ -1,15 +1,15 @@
 //! A lock or an election: who is first, who waits, and since when each is in line.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    znode::page::{Queue, QueuePlace},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName, Timestamp,
-        page::{Queue, QueuePlace},
-    },
-    routes,
+    i18n::words,
     ui::{Ago, Panel},
-    words::words,
 };
 
 /// The panel.

@@ -1,16 +1,19 @@
 //! How much may stand at and below a znode, beside what does.
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    EnsembleName,
+    znode::{
+        ZnodePath,
+        change::{Quota, QuotaLimit},
+    },
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        znode::ZnodePath,
-        znode_change::{Quota, QuotaLimit},
-    },
-    routes,
+    i18n::words,
     ui::{Mark, Panel, Shape},
-    words::{number::thousands, words},
 };
 
 /// The panel. The quota may be that of a znode above.

@@ -1,12 +1,13 @@
 //! The stat of the selected znode, in the words of ZooKeeper.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::number::thousands;
+use menagerie_model::{Timestamp, znode::Stat};
 
 use crate::{
-    model::{Timestamp, znode::Stat},
+    i18n::words,
     parts::ZxidText,
     ui::{Ago, Dash, Panel},
-    words::{number::thousands, words},
 };
 
 /// The panel.

@@ -3,16 +3,10 @@
 mod level;
 
 use leptos::prelude::*;
+use menagerie_model::znode::{Child, ZnodePath, page::ZnodePage};
 
 use self::level::{Entry, Pages};
-use crate::{
-    model::{
-        page::ZnodePage,
-        znode::{Child, ZnodePath},
-    },
-    parts::Watched,
-    words::words,
-};
+use crate::{i18n::words, parts::Watched};
 
 /// One line of the tree.
 enum Line {

@@ -1,16 +1,16 @@
 //! The same change for a shell: what the button does, as one `curl`. It carries the plan's fingerprint, so that what was read is what is done.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    ensemble::driver::DriverKind,
+    plan::{Intent, Plan, RestartBy},
+};
+use menagerie_routes as routes;
 use serde_json::{Map, Value, json};
 
 use crate::{
-    model::{
-        driver::DriverKind,
-        plan::{Intent, Plan, RestartBy},
-    },
-    routes,
+    i18n::words,
     ui::{Icon, IconName},
-    words::words,
 };
 
 /// Folded until someone wants it.

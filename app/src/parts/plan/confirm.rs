@@ -2,13 +2,10 @@
 //! that of a plan that would be another one now cannot be sent.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::plan::{Intent, Plan, PlanVerdict};
 
 use super::{PlanAsk, command::Command};
-use crate::{
-    model::plan::{Intent, Plan, PlanVerdict},
-    ui::textarea_text,
-    words::words,
-};
+use crate::{i18n::words, ui::textarea_text};
 
 /// Fields that the form carries unseen.
 pub type Hidden = Vec<(&'static str, String)>;

@@ -2,19 +2,19 @@
 //! only another fingerprint counts as a change: the same one would be accepted.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    EnsemblePage, EnsembleStatus, MyId,
+    action::{pod_template::PodForm, setting::ConfigureForm},
+    ensemble::page::Ability,
+    error::AppError,
+    live::News,
+    operation::OperationRow,
+    plan::{Intent, Plan},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    error::AppError,
-    model::{
-        EnsemblePage, EnsembleStatus, MyId,
-        ensemble::Ability,
-        live::News,
-        operation::OperationRow,
-        plan::{Intent, Plan},
-        pod_template::PodForm,
-        setting::ConfigureForm,
-    },
-    routes, server_fns,
+    server_fns,
     state::{follow, follow_panel},
 };
 
@@ -63,7 +63,7 @@ fn basis(page: &EnsemblePage) -> Basis {
     let members = status.members.iter().map(|member| (member.myid, member.votes(), member.state.serves())).collect();
     let running = page.operations.iter().find(|operation| operation.state.open());
     // Its progress changes nothing.
-    let running = running.map(|row| OperationRow { done: 0, state: crate::model::operation::OperationState::Running, ..row.clone() });
+    let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operation::OperationState::Running, ..row.clone() });
     (status.leader, members, page.abilities.clone(), running)
 }
 

@@ -1,12 +1,12 @@
 //! What was looked at before, those that block first.
 
 use leptos::prelude::*;
+use menagerie_model::plan::{Guard, GuardFact, GuardOutcome};
+use menagerie_routes as routes;
 
 use crate::{
-    model::plan::{Guard, GuardFact, GuardOutcome},
-    routes,
+    i18n::words,
     ui::{Mark, Panel, Shape},
-    words::words,
 };
 
 /// The list of guards.

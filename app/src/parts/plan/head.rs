@@ -1,8 +1,10 @@
 //! The title row of a plan: what is planned, when it was, and the way to plan it again.
 
 use leptos::prelude::*;
+use menagerie_model::plan::Plan;
+use menagerie_routes::Address;
 
-use crate::{model::plan::Plan, routes::Address, ui::Ago, words::words};
+use crate::{i18n::words, ui::Ago};
 
 /// The row.
 #[component]

@@ -1,16 +1,16 @@
 //! The page of a deed that asks for nothing but a reason, and for some for the ensemble's name: its plan, made anew when somebody asks.
 
 use leptos::prelude::*;
+use menagerie_model::{EnsembleName, action::ActionKind, error::AppError, plan::Plan};
+use menagerie_routes as routes;
+use menagerie_routes::Address;
 
 use super::{super::PageTitle, PlanAsk, PlanView};
 use crate::{
-    error::AppError,
-    model::{EnsembleName, action::ActionKind, plan::Plan},
-    routes::{self, Address},
+    i18n::words,
     server_fns,
     state::{use_ensemble_name, use_returned},
     ui::Loaded,
-    words::words,
 };
 
 /// The page. `here` is its own address, at which the deed is also confirmed; `typed` where the ensemble's name is to be typed for that.

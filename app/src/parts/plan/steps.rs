@@ -1,8 +1,9 @@
 //! The steps of a plan with the quorum during each.
 
 use leptos::prelude::*;
+use menagerie_model::plan::PlannedStep;
 
-use crate::{model::plan::PlannedStep, parts::QuorumStrip, ui::Panel, words::words};
+use crate::{i18n::words, parts::QuorumStrip, ui::Panel};
 
 /// The list of steps.
 #[component]

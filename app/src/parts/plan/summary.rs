@@ -2,16 +2,16 @@
 //! the same place, so that nothing below moves.
 
 use leptos::prelude::*;
+use menagerie_model::{
+    Strip,
+    plan::{Plan, PlanVerdict},
+};
 
 use super::Ground;
 use crate::{
-    model::{
-        Strip,
-        plan::{Plan, PlanVerdict},
-    },
+    i18n::words,
     parts::QuorumStrip,
     ui::{Mark, Shape},
-    words::words,
 };
 
 impl From<PlanVerdict> for Shape {

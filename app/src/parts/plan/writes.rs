@@ -1,11 +1,11 @@
 //! What will be written, line by line; a long object is folded until someone opens it.
 
 use leptos::prelude::*;
+use menagerie_model::plan::{DiffLine, Write};
 
 use crate::{
-    model::plan::{DiffLine, Write},
+    i18n::words,
     ui::{Icon, IconName, Panel},
-    words::words,
 };
 
 /// Objects of more lines are folded.

@@ -4,19 +4,16 @@
 use std::{cell::RefCell, rc::Rc, time::Duration};
 
 use leptos::{leptos_dom::helpers::IntervalHandle, prelude::*};
+use menagerie_model::{
+    Timestamp,
+    live::{LiveEvent, News},
+};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{EventSource, MessageEvent, js_sys::Date};
 
 use super::{Link, Live};
-use crate::{
-    model::{
-        Timestamp,
-        live::{LiveEvent, News},
-    },
-    server_fns::json,
-    state::clock::Clock,
-};
+use crate::{server_fns::json, state::clock::Clock};
 
 /// Without a beat for so long, the mark says that it reconnects.
 const QUIET_MS: f64 = 5_000.0;

@@ -99,7 +99,7 @@ async fn listen(mut stream: Response, awaited: watch::Receiver<String>, told: mp
 fn suffers(event: &[u8], name: &str) -> bool {
     let Some(text) = std::str::from_utf8(event).ok().filter(|text| text.contains(name)) else { return false };
     let event: Value = text.strip_prefix("data:").and_then(|json| serde_json::from_str(json.trim()).ok()).unwrap_or_default();
-    // A change of the order comes as the whole page, any other as rows (`app::model::live`).
+    // A change of the order comes as the whole page, any other as rows (`menagerie_model::live`).
     let news = &event["news"]["page"];
     let rows = news["rows"]["rows"].as_array().or(news["whole"]["rows"].as_array());
     rows.is_some_and(|rows| rows.iter().any(|row| row["name"]["name"] == name && row["health"] != "serves"))

@@ -2,12 +2,12 @@
 
 use std::io;
 
-use app::model::no_access::{NoAccess, ProgramEnd};
 use kube::{
     Error,
     client::AuthError,
     config::{InClusterError, KubeconfigError, LoadDataError},
 };
+use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 use tracing::warn;
 
 /// So much of what a program complains of is logged.

@@ -2,9 +2,9 @@
 
 use std::{pin::pin, sync::Arc, time::Duration};
 
-use app::model::no_access::{NoAccess, ProgramEnd};
 use k8s_openapi::jiff::{Timestamp, ToSpan};
 use kube::{Client, Config};
+use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 use tokio::time::{sleep, timeout};
 
 use super::{Known, apart::Apart, fault, files::Files, read::read, way::Way};

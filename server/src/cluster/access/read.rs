@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use app::model::no_access::NoAccess;
 use hyper_util::client::proxy::matcher::Matcher;
 use kube::{
     Config,
     config::{Cluster, ExecInteractiveMode, KubeConfigOptions, Kubeconfig},
 };
+use menagerie_model::kubernetes::no_access::NoAccess;
 
 use super::{fault, files::Files};
 use crate::config::ClusterConfig;

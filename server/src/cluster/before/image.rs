@@ -1,9 +1,9 @@
 //! Whether a node that could take a pod has its images: by the pods that run there, and by what the node itself says. A node tells fifty images at most,
 //! so that what it does not tell is only missing where it tells fewer.
 
-use app::model::{image::canonical, node::Node};
 use k8s_openapi::api::core::v1::{Node as Whole, PodSpec};
 use kube::{Api, api::ListParams};
+use menagerie_model::kubernetes::{image::canonical, node::Node};
 
 use super::answer;
 use crate::cluster::{Cluster, pod::Pod, write::within};

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use app::model::Permission;
 use k8s_openapi::api::core::v1::{ConfigMap, Container, PodSpec, Secret};
 use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject},
 };
+use menagerie_model::Permission;
 
 use super::answer;
 use crate::cluster::{Cluster, write::within};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{
-    node::{Node, NodeTerms, PodAsks, Requirement},
-    pod_template::AntiAffinity,
-};
 use k8s_openapi::api::core::v1::{NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume};
 use kube::Api;
+use menagerie_model::{
+    action::pod_template::AntiAffinity,
+    kubernetes::node::{Node, NodeTerms, PodAsks, Requirement},
+};
 
 use super::{GET_VOLUMES, Set, answer};
 use crate::{
@@ -96,7 +96,7 @@ fn terms(all: &[NodeSelectorTerm]) -> NodeTerms {
 
 #[cfg(test)]
 mod tests {
-    use app::model::member::{PeerType, PodFacts};
+    use menagerie_model::ensemble::member::{PeerType, PodFacts};
     use serde_json::json;
 
     use super::*;

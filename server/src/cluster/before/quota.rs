@@ -1,8 +1,8 @@
 //! What the quotas of a namespace allow of what pods use.
 
-use app::model::plan::before::QuotaUse;
 use k8s_openapi::api::core::v1::ResourceQuota;
 use kube::{Api, api::ListParams};
+use menagerie_model::plan::before::QuotaUse;
 
 use super::{LIST_QUOTAS, answer};
 use crate::cluster::{Cluster, write::within};

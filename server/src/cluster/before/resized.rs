@@ -1,11 +1,11 @@
 //! Sizes that were changed on a claim or a pod but not in the StatefulSet's templates, so that new members lose them.
 
-use app::model::{plan::GuardFact, quantity::Quantity};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec},
 };
 use kube::Api;
+use menagerie_model::{kubernetes::quantity::Quantity, plan::GuardFact};
 
 use super::{answer, set_of};
 use crate::{

@@ -1,11 +1,11 @@
 //! By which template a pod comes back, and how that differs from the one that it was made of. Kubernetes keeps both as ControllerRevisions.
 
-use app::model::{
-    member::PodFacts,
-    plan::{DiffLine, before::TemplateChange},
-};
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::Api;
+use menagerie_model::{
+    ensemble::member::PodFacts,
+    plan::{DiffLine, before::TemplateChange},
+};
 use serde_json::Value;
 
 use super::{GET_REVISIONS, answer};

@@ -1,12 +1,12 @@
 //! Writes a bundle, each object by server-side apply and only where there is none or ours: what somebody else made under one of the names is
 //! never taken over. Doing it again changes nothing.
 
-use app::model::{EnsembleName, create::CreateSpec, plan::Write};
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{
     Api,
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
 };
+use menagerie_model::{EnsembleName, action::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
 use super::{Asker, Names, Part, Site, makes_secret, opensaola, parts, secret, writes};

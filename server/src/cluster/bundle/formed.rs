@@ -1,7 +1,6 @@
 //! The note that an ensemble has served. From then on a member with an empty volume joins the others, and never founds another ensemble with members
 //! that have lost theirs. Members read it in the ConfigMap; on the StatefulSet it is in this panel's memory.
 
-use app::model::EnsembleName;
 use k8s_openapi::{
     api::{apps::v1::StatefulSet, core::v1::ConfigMap},
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
@@ -10,6 +9,7 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject, Patch, PatchParams},
 };
+use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
 use super::config_map;

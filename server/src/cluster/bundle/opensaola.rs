@@ -1,7 +1,7 @@
 //! The `Middleware` of a new ensemble that OpenSaola shall make. Its package's templates paste what stands below `necessary` into YAML as it is, so
 //! only what was checked for that stands there; what stands below `parameters` is data. Nothing is left to a default that is known to be bad.
 
-use app::model::create::platform::{BASELINE, cpu_limit, plain_amount, repository};
+use menagerie_model::action::create::platform::{BASELINE, cpu_limit, plain_amount, repository};
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
 

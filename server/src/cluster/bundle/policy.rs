@@ -37,7 +37,7 @@ pub(super) fn body(names: &Names, asker: &Asker) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use app::model::EnsembleName;
+    use menagerie_model::EnsembleName;
 
     use super::{super::tests::spec, *};
 

@@ -1,9 +1,9 @@
 //! The `ZookeeperCluster` of a new ensemble that pravega's operator shall run. Its volumes are kept when it is deleted unless somebody wished
 //! otherwise. What is not written here the operator fills in, and writes back into the object.
 
-use app::model::{
-    create::{CreateSpec, Volumes},
-    image::split,
+use menagerie_model::{
+    action::create::{CreateSpec, Volumes},
+    kubernetes::image::split,
 };
 use serde_json::{Value, json};
 

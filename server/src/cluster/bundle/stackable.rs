@@ -1,7 +1,7 @@
 //! The `ZookeeperCluster` of a new ensemble that Stackable's operator shall run: one role group, and its own defaults said aloud, TLS among them.
 //! Limits stand beside requests, because its default limit of CPU may be less than what is asked for.
 
-use app::model::create::{
+use menagerie_model::action::create::{
     platform::{cpu_limit, plain_amount},
     stackable::{ROLE_GROUP, memory},
 };

@@ -1,7 +1,7 @@
 //! The bundle as Kubernetes' own types read it, and as a person reviews it.
 
-use app::model::create::Volumes;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+use menagerie_model::action::create::Volumes;
 
 use super::*;
 use crate::cluster::{driver, prune::Watched as _};
@@ -86,7 +86,7 @@ fn our_own_ensemble_is_recognised_as_ours() {
     };
     let gathered =
         driver::Gathered { name: "zk-new".into(), owners: vec![], beside: driver::Beside::default(), says_so: false, sets: vec![set] };
-    let seen = driver::observe("alpha", &gathered, app::model::Timestamp::from_ms(0)).unwrap();
+    let seen = driver::observe("alpha", &gathered, menagerie_model::Timestamp::from_ms(0)).unwrap();
     assert_eq!(seen.layout, Layout::Menagerie);
     assert_eq!(seen.super_secret.as_deref(), Some("zk-new-super"));
     assert_eq!((seen.replicas, seen.client_port, seen.admin_port), (3, 2181, Some(8080)));
@@ -184,7 +184,7 @@ fn of_opensaola() -> CreateSpec {
         version: "3.7.2".into(),
         image: "registry:443/middleware/zookeeper:3.7.2".into(),
         storage_class: Some("standard".into()),
-        package: Some(app::model::create::platform::Package {
+        package: Some(menagerie_model::action::create::platform::Package {
             name: "zookeeper-1.3.1".into(),
             version: "1.3.1".into(),
             operator: "zookeeper-operator-standard".into(),
@@ -221,7 +221,7 @@ fn a_middlewares_password_is_drawn_when_it_is_written_and_is_no_part_of_the_revi
 
 #[test]
 fn what_was_wished_of_the_pods_stands_where_whoever_runs_it_reads_it() {
-    use app::model::pod_template::{PodChange, PodKey};
+    use menagerie_model::action::pod_template::{PodChange, PodKey};
     let set = |key, after: &str| PodChange { key, before: None, after: Some(after.to_owned()) };
     let pods = vec![
         set(PodKey::NodeSelector, "disk=ssd"),

@@ -1,13 +1,15 @@
 //! Why something is taken for an ensemble, and the chain of objects from the one that a person declares down to the StatefulSets.
 
-use app::model::{
-    Timestamp,
-    driver::{Layer, LayerCondition},
-    status::Evidence,
-};
 use k8s_openapi::{
     api::apps::v1::StatefulSet,
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference},
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        driver::{Layer, LayerCondition},
+        status::Evidence,
+    },
 };
 
 use super::{Gathered, GatheredSet, doubt, driver, recognise, stateful_set};

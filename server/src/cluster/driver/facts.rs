@@ -1,6 +1,6 @@
 //! Small readings of objects of any shape: what is not there, or is something else, is not known.
 
-use app::model::driver::{Layer, LayerCondition};
+use menagerie_model::ensemble::driver::{Layer, LayerCondition};
 use serde_json::Value;
 
 use super::{Gathered, OwnerObject, stateful_set};

@@ -1,6 +1,6 @@
 //! What is meant to stay: the members of an ensemble that was stopped, and the volumes of one that is deleted.
 
-use app::model::stopped::Stopped;
+use menagerie_model::ensemble::stopped::Stopped;
 
 use super::{Gathered, driver, facts};
 

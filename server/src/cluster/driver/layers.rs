@@ -1,10 +1,12 @@
 //! What an object declares, beside what the object beneath it has: a `Middleware` over its `ZookeeperCluster`, and that over its StatefulSet.
 //! Only what is handed on as it is can be compared; what somebody adds beneath is nobody's concern.
 
-use app::model::{
-    create::platform::is_tag_of,
-    owner_trouble::EditedField,
-    pod_template::{PodHome, PodKey, PodObject, PodValues},
+use menagerie_model::{
+    action::{
+        create::platform::is_tag_of,
+        pod_template::{PodHome, PodKey, PodObject, PodValues},
+    },
+    ensemble::owner_trouble::EditedField,
 };
 use serde_json::Value;
 

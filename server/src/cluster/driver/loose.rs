@@ -3,13 +3,15 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::model::{
-    EnsembleName, MyId, Timestamp,
-    driver::{DriverKind, Layer, Layout, Membership},
-    member::PeerType,
-    node::PodAsks,
-};
 use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Service};
+use menagerie_model::{
+    EnsembleName, MyId, Timestamp,
+    ensemble::{
+        driver::{DriverKind, Layer, Layout, Membership},
+        member::PeerType,
+    },
+    kubernetes::node::PodAsks,
+};
 
 use super::{
     Container, evidence, pod_facts,

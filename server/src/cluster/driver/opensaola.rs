@@ -1,7 +1,7 @@
 //! OpenSaola's `Middleware` (v1.2.0). `state` says how the last change was taken in, never how ZooKeeper is: `Available` stands while all pods
 //! are down, and `phase` stays at its last value for ever. Its conditions and the generation that it has seen are worth reading.
 
-use app::model::{
+use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
     owner_trouble::OwnerTrouble,
 };

@@ -1,13 +1,15 @@
 //! What Kubernetes says of a member's pod, with the one reason that tells most about why it does not run. Says nothing of serving.
 
-use app::model::{
-    Timestamp,
-    member::{PodFacts, UNSCHEDULABLE},
-    status::KubeEvent,
-};
 use k8s_openapi::{
     api::core::v1::{ContainerState, ContainerStateTerminated},
     apimachinery::pkg::apis::meta::v1::Time,
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        member::{PodFacts, UNSCHEDULABLE},
+        status::KubeEvent,
+    },
 };
 
 use crate::cluster::pod::{ContainerStatus, Pod, PodStatus};

@@ -3,7 +3,7 @@
 
 mod unheeded;
 
-use app::model::{
+use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
     owner_trouble::{OwnerTrouble, UnheededChange},
 };

@@ -2,7 +2,6 @@
 //! counts half, and the label `menagerie.dev/zookeeper` decides alone. Programs that merely talk to ZooKeeper give none of it. Where half of it is found its
 //! pod is asked, which is done elsewhere.
 
-use app::model::status::Evidence;
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
@@ -10,6 +9,7 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
+use menagerie_model::ensemble::status::Evidence;
 
 use crate::cluster::mark::IS_ZOOKEEPER;
 

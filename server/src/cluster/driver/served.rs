@@ -1,7 +1,7 @@
 //! By what the members of an ensemble have served, as far as its objects tell.
 
-use app::model::plan::served::Served;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::plan::served::Served;
 
 use super::{Gathered, driver};
 use crate::cluster::mark;

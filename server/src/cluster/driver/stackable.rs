@@ -1,7 +1,7 @@
 //! Stackable's `ZookeeperCluster` by its documented schema (26.7). Its operator is not to be had here: nothing below was run against it. One
 //! ensemble may have several StatefulSets, one for each role group.
 
-use app::model::{
+use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
     owner_trouble::{OwnerTrouble, UnheededChange},
 };

@@ -13,14 +13,6 @@ mod storage;
 
 use std::collections::BTreeMap;
 
-use app::model::{
-    MyId,
-    driver::{DriverKind, Layout, Membership, RolloutHold},
-    member::SpareVolume,
-    node::PodAsks,
-    status::KubeEvent,
-    stopped::Stopped,
-};
 use k8s_openapi::{
     api::{
         apps::v1::{StatefulSet, StatefulSetPersistentVolumeClaimRetentionPolicy as Retention, StatefulSetSpec, StatefulSetStatus},
@@ -28,8 +20,17 @@ use k8s_openapi::{
     },
     apimachinery::pkg::util::intstr::IntOrString,
 };
-
 pub use members::{POD_NAME, told as volume_of};
+use menagerie_model::{
+    MyId,
+    ensemble::{
+        driver::{DriverKind, Layout, Membership, RolloutHold},
+        member::SpareVolume,
+        status::KubeEvent,
+        stopped::Stopped,
+    },
+    kubernetes::node::PodAsks,
+};
 pub use startup::startup;
 pub use storage::mounts_of_pod;
 

@@ -2,16 +2,18 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    Timestamp,
-    driver::{DriverKind, Layout},
-    member::PeerType,
-    pod_template::AntiAffinity,
-    status::KubeEvent,
-};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{PersistentVolumeClaim, Service},
+};
+use menagerie_model::{
+    Timestamp,
+    action::pod_template::AntiAffinity,
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::PeerType,
+        status::KubeEvent,
+    },
 };
 use serde::Deserialize;
 

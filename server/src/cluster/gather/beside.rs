@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::driver::DriverKind;
 use k8s_openapi::{api::apps::v1::StatefulSet, apimachinery::pkg::util::intstr::IntOrString};
+use menagerie_model::ensemble::driver::DriverKind;
 
 use crate::cluster::{Cluster, driver::Beside, owners::OwnerObject};
 

@@ -2,8 +2,8 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::model::{Timestamp, driver::DriverKind};
 use k8s_openapi::api::core::v1::Service;
+use menagerie_model::{Timestamp, ensemble::driver::DriverKind};
 
 use crate::{
     cluster::{

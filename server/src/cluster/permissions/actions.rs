@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{Permission, action::ActionKind, driver::DriverKind, plan::RestartBy};
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 
 use crate::cluster::{before::READ, chroots::LIST_CHROOTS, log::READ_LOG};
 

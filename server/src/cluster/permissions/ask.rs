@@ -1,11 +1,11 @@
 //! The two questions that Kubernetes answers to everybody about themselves: one permission in a namespace or in all, and all rules in a namespace.
 
-use app::model::Permission;
 use k8s_openapi::api::authorization::v1::{
     ResourceAttributes, ResourceRule, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec, SelfSubjectRulesReview,
     SelfSubjectRulesReviewSpec,
 };
 use kube::{Api, Client, api::PostParams};
+use menagerie_model::Permission;
 use tracing::debug;
 
 use crate::cluster::write;

@@ -1,11 +1,11 @@
 //! What is known of operators when a change of one is planned: from memory, but for the definition and the baseline, which are asked for just then.
 
-use app::model::package::operator::{Definition, Enabled, OperatorFacts};
 use k8s_openapi::{
     apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition,
     apimachinery::pkg::apis::meta::v1::{ManagedFieldsEntry, ObjectMeta},
 };
 use kube::Api;
+use menagerie_model::package::operator::{Definition, Enabled, OperatorFacts};
 
 use super::{NAME, label, rows::place};
 use crate::cluster::{

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{Permission, create::platform::ReadyOperator, package::OperatorRow};
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
+use menagerie_model::{Permission, action::create::platform::ReadyOperator, package::OperatorRow};
 
 use crate::cluster::{Cluster, write::within};
 

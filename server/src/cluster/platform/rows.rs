@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::{
     EnsembleName,
     package::{ClusterPackages, PackageRow, PackageState},
 };
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use serde_json::Value;
 
 use super::{COMPONENT, NAME, VERSION, label};

@@ -1,10 +1,10 @@
 //! What the platform runs beside packages: operators, and actions as long as it remembers them.
 
-use app::model::{
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::{
     EnsembleName,
     package::{ActionRow, OperatorRow, operator::watched},
 };
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use serde_json::Value;
 
 use super::{NAME, UPDATE, label, rows::place};

@@ -1,7 +1,7 @@
 //! The package that an ensemble is changed by, and another one that was asked for.
 
-use app::model::EnsembleName;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::EnsembleName;
 use serde_json::Value;
 
 use super::{NAME, VERSION, label};

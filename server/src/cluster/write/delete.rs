@@ -1,7 +1,6 @@
 //! Ending an ensemble: the object that a person declares, with everything that it owns; and what this panel made beside its StatefulSet. Each
 //! delete carries the uid that was seen, so that an object made later under the name is never taken for the one that was meant.
 
-use app::model::{EnsembleName, manifest::ObjectRef};
 use k8s_openapi::{
     api::{
         core::v1::{ConfigMap, Secret, Service},
@@ -14,6 +13,7 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PropagationPolicy},
 };
+use menagerie_model::{EnsembleName, kubernetes::manifest::ObjectRef};
 use serde_json::json;
 
 use super::{Deleted, WriteError, delete_seen, within};

@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use app::model::Timestamp;
 use k8s_openapi::{
     api::coordination::v1::{Lease, LeaseSpec},
     apimachinery::pkg::apis::meta::v1::{MicroTime, OwnerReference},
@@ -13,6 +12,7 @@ use kube::{
     Api,
     api::{ObjectMeta, PostParams},
 };
+use menagerie_model::Timestamp;
 
 use super::{WriteError, within};
 use crate::cluster::{Cluster, HOLD, mark};

@@ -1,14 +1,14 @@
 //! The image that members run: written into a StatefulSet of our own layout, or told to pravega's operator, guarded by the resource version that
 //! was seen. Nothing else of either object is touched.
 
-use app::model::{
-    driver::{DriverKind, Layout},
-    image::split,
-};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
     api::{Patch, PatchParams},
+};
+use menagerie_model::{
+    ensemble::driver::{DriverKind, Layout},
+    kubernetes::image::split,
 };
 use serde_json::{Value, json};
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use app::model::package::operator::{Enabled, OperatorSpec};
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams},
 };
+use menagerie_model::package::operator::{Enabled, OperatorSpec};
 use serde_json::{Value, json};
 
 use super::{Deleted, WriteError, delete_seen, within};
@@ -124,7 +124,7 @@ fn title(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use app::model::package::operator::Topology;
+    use menagerie_model::package::operator::Topology;
 
     use super::*;
 

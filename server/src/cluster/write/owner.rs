@@ -1,10 +1,10 @@
 //! The one number that is written to an operator's object, guarded by the resource version that was seen. Everything else in it stays its own.
 
-use app::model::driver::{DriverKind, OwnerSize};
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams},
 };
+use menagerie_model::ensemble::driver::{DriverKind, OwnerSize};
 use serde_json::{Value, json};
 
 use super::{WriteError, within};

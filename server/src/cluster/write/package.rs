@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{EnsembleName, driver::DriverKind, package::PackageCheck};
 use k8s_openapi::{ByteString, api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{
     Api,
     api::{Patch, PatchParams, PostParams},
 };
+use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, package::PackageCheck};
 use serde_json::{Value, json};
 
 use super::{Deleted, WriteError, delete_seen, within};

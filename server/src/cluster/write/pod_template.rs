@@ -5,10 +5,6 @@ mod list;
 mod patch;
 mod read;
 
-use app::model::{
-    driver::DriverKind,
-    pod_template::{AntiAffinity, PodChange, PodHome, PodKey, PodObject, PodValues, Refusal},
-};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{ConfigMap, Pod},
@@ -16,6 +12,10 @@ use k8s_openapi::api::{
 use kube::{
     Api,
     api::{Patch, PatchParams},
+};
+use menagerie_model::{
+    action::pod_template::{AntiAffinity, PodChange, PodHome, PodKey, PodObject, PodValues, Refusal},
+    ensemble::driver::DriverKind,
 };
 use serde_json::Value;
 

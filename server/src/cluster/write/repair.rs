@@ -1,8 +1,8 @@
 //! Putting the status of pravega's `ZookeeperCluster` right, after an upgrade that came to nothing and where data is taken over. The operator itself never does: once it has said
 //! `UpgradeFailed` it acts on nothing any more.
 
-use app::model::driver::DriverKind;
 use kube::api::{Patch, PatchParams};
+use menagerie_model::ensemble::driver::DriverKind;
 use serde_json::{Value, json};
 
 use super::{WriteError, within};

@@ -1,14 +1,14 @@
 //! The settings of an ensemble: read from the one object that keeps them, when somebody asks; written back only where they change, if it is
 //! still the version that was seen. A ConfigMap is only touched where this panel made it.
 
-use app::model::{
-    Timestamp,
-    setting::{SettingChange, SettingKey, SettingUnit, SettingsHome, SettingsObject, Values, zoo_cfg},
-};
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::ConfigMap};
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams},
+};
+use menagerie_model::{
+    Timestamp,
+    action::setting::{SettingChange, SettingKey, SettingUnit, SettingsHome, SettingsObject, Values, zoo_cfg},
 };
 use serde_json::{Map, Value, json};
 

@@ -1,14 +1,14 @@
 //! The two orders that stop an ensemble and start it again, guarded by the resource version that was seen: a StatefulSet of our own layout wants
 //! nobody and keeps the note of how many it had; Stackable's object has a word for it.
 
-use app::model::{
-    Timestamp,
-    driver::{DriverKind, Layout},
-};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
     api::{Patch, PatchParams},
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::driver::{DriverKind, Layout},
 };
 use serde_json::{Value, json};
 

@@ -1,16 +1,15 @@
 //! Earlier templates of a StatefulSet, as its controller keeps them in ControllerRevisions: which one was before, what is different in it, and writing it
 //! back whole, as `kubectl rollout undo` does. Beside that the notes by which template and settings members have served.
 
-use app::model::{
-    image::split,
-    manifest::ObjectRef,
-    plan::{DiffLine, served::News},
-    setting::SettingChange,
-};
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::{
     Api,
     api::{DynamicObject, ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    action::setting::SettingChange,
+    kubernetes::{image::split, manifest::ObjectRef},
+    plan::{DiffLine, served::News},
 };
 use serde_json::{Value, json};
 

@@ -1,15 +1,15 @@
 //! What has whoever runs an ensemble restart its members, each written once: the operation's id stands in it, so that an engine that comes after
 //! another knows what was done. And how it is taken back where nobody acts on it.
 
-use app::model::{
-    Timestamp,
-    driver::DriverKind,
-    plan::{RestartTrigger, is_plain},
-};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams},
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::driver::DriverKind,
+    plan::{RestartTrigger, is_plain},
 };
 use serde_json::{Value, json};
 

@@ -6,8 +6,8 @@ use std::{
     path::Path,
 };
 
-use app::model::quantity::Quantity;
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::kubernetes::quantity::Quantity;
 use serde_json::{Value, json};
 
 use super::{

@@ -8,8 +8,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use app::model::{znode::ZnodePath, znode_change::MOST_BYTES};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{ZnodePath, change::MOST_BYTES};
 use serde_json::{Value, json};
 
 use super::{super::Failure, export::Export};

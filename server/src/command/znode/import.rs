@@ -1,7 +1,7 @@
 //! Znodes on their way in, sent in pieces. What is there already is skipped, so an import that broke off is simply done again.
 
-use app::model::{znode::ZnodePath, znode_change::MOST_BYTES};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{ZnodePath, change::MOST_BYTES};
 use serde_json::{Value, json};
 
 use super::{

@@ -6,12 +6,11 @@ use std::{
     path::Path,
 };
 
-use app::{
-    model::{
-        create::{Field, FieldFault},
-        znode_change::ZnodeFault,
-    },
-    words::Language,
+use menagerie_i18n::Words;
+use menagerie_model::{
+    Language,
+    action::create::{Field, FieldFault},
+    znode::change::ZnodeFault,
 };
 use serde_json::Value;
 
@@ -44,5 +43,5 @@ fn open(from: &Path, skip: fn(String)) -> Result<Znodes, Failure> {
 }
 
 fn explain(fault: ZnodeFault) -> Failure {
-    Failure::Usage((Language::English.words().problem.fault)(Field::Data, &FieldFault::Znode(fault)))
+    Failure::Usage((Words::of(Language::English).problem.fault)(Field::Data, &FieldFault::Znode(fault)))
 }

@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::access::{AccountId, TokenForm, TokenId},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, Request, State},
     response::Response,
 };
+use menagerie_model::access::{AccountId, TokenForm, TokenId};
+use menagerie_routes as routes;
 use secrecy::SecretString;
 use serde::Deserialize;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::{TokenForm, TokenId, Verb};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::{TokenForm, TokenId, Verb};
 use serde::Deserialize;
 use utoipa::IntoParams;
 

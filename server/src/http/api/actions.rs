@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, plan::Intent};
 use axum::{
     Extension, Json,
     extract::State,
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
+use menagerie_model::{EnsembleName, plan::Intent};
 
 use super::{
     ensembles::Address,

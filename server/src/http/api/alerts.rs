@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::Scope;
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::Scope;
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::{error::AppError, model::audit::AuditQuery};
 use axum::{Extension, Json, extract::State};
+use menagerie_model::{audit::AuditQuery, error::AppError};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 

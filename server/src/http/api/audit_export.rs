@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use app::model::audit::AuditQuery;
 use axum::{
     Extension,
     body::Body,
@@ -10,6 +9,7 @@ use axum::{
     http::{HeaderValue, header},
     response::{IntoResponse, Response},
 };
+use menagerie_model::audit::AuditQuery;
 use tracing::error;
 
 use super::{

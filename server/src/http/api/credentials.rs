@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::{CredentialForm, CredentialId};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::{CredentialForm, CredentialId};
 
 use super::{
     access::Address,

@@ -1,8 +1,8 @@
 //! Cursors: where a list goes on, bound to the list and its filters. They carry a position and no rights, so that a checksum is enough to
 //! tell ours from anything else.
 
-use app::error::AppError;
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 use sha2::{Digest, Sha256};
 

@@ -3,7 +3,6 @@
 mod promises;
 mod schemas;
 
-use app::{error::AppError, routes};
 use axum::{
     Router,
     http::{
@@ -12,6 +11,8 @@ use axum::{
     },
     routing::get,
 };
+use menagerie_model::error::AppError;
+use menagerie_routes as routes;
 use tower_http::set_header::SetResponseHeaderLayer;
 use utoipa::{
     PartialSchema, ToSchema,

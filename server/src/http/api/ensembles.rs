@@ -2,10 +2,6 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, Health, driver::DriverKind, fleet::FleetQuery},
-};
 use axum::{
     Extension, Json,
     body::Bytes,
@@ -13,6 +9,7 @@ use axum::{
     http::{HeaderValue, header},
     response::{IntoResponse, Response},
 };
+use menagerie_model::{EnsembleName, Health, ensemble::driver::DriverKind, error::AppError, fleet::FleetQuery};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -163,7 +160,7 @@ pub(super) async fn get(
 }
 
 /// The state of an ensemble's object.
-pub(super) fn tag(status: &app::model::EnsembleStatus) -> String {
+pub(super) fn tag(status: &menagerie_model::EnsembleStatus) -> String {
     format!("\"{}-{}\"", status.uid, status.resource_version)
 }
 

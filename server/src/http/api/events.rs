@@ -3,7 +3,6 @@
 
 use std::{convert::Infallible, sync::Arc, time::Duration};
 
-use app::model::{OperationId, page::OperationPage};
 use axum::{
     Extension,
     extract::State,
@@ -14,6 +13,7 @@ use axum::{
     },
 };
 use futures::Stream;
+use menagerie_model::{OperationId, operation::page::OperationPage};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use tokio::time::{Instant, sleep, sleep_until};

@@ -1,6 +1,5 @@
 //! Extractors whose refusals are problems: a parameter or field that means nothing is named, and nothing is guessed.
 
-use app::error::AppError;
 use axum::{
     Json,
     body::to_bytes,
@@ -11,6 +10,7 @@ use axum::{
     http::{header, request::Parts},
     response::Response,
 };
+use menagerie_model::error::AppError;
 use serde::de::DeserializeOwned;
 
 use crate::{error::Error, http::problem::problem};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, findings::AcceptForm};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::{EnsembleName, fleet::findings::AcceptForm};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 

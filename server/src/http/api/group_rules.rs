@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::{GroupRuleForm, GroupRuleId};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 
 use super::{
     access::Address,

@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use app::error::AppError;
 use axum::{
     body::{Body, Bytes, to_bytes},
     extract::{Request, State},
@@ -11,6 +10,7 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Response},
 };
+use menagerie_model::error::AppError;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 

@@ -1,12 +1,12 @@
 //! Lets a large JSON body through only if it has few values: one large znode, but not a million empty ones.
 
-use app::error::AppError;
 use axum::{
     body::{Body, to_bytes},
     extract::Request,
     middleware::Next,
     response::Response,
 };
+use menagerie_model::error::AppError;
 
 use crate::http::{ZNODE_FIELDS_LIMIT, ZNODE_LIMIT, problem::problem};
 

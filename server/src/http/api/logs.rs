@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::page::LogQuery;
 use axum::{Extension, Json, extract::State, response::Response};
+use menagerie_model::ensemble::log_page::LogQuery;
 use serde::Deserialize;
 use utoipa::IntoParams;
 

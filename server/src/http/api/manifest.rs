@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::manifest::ManifestQuery;
 use axum::{Extension, Json, extract::State};
+use menagerie_model::kubernetes::manifest::ManifestQuery;
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -1,7 +1,7 @@
 //! How a change is asked for: only planned, or carried out; whatever there is, or only what was seen.
 
-use app::{error::AppError, model::EnsembleName};
 use axum::http::{HeaderMap, header};
+use menagerie_model::{EnsembleName, error::AppError};
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -2,11 +2,8 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, object_deed::ObjectDeed},
-};
 use axum::{Extension, Json, extract::State};
+use menagerie_model::{EnsembleName, error::AppError, fleet::object_deed::ObjectDeed};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 

@@ -2,16 +2,15 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    OperationId,
-    operation::{OperationState, OperationWish},
-    page::OperationQuery,
-};
 use axum::{
     Extension, Json,
     extract::State,
     http::{StatusCode, header},
     response::{IntoResponse, Response},
+};
+use menagerie_model::{
+    OperationId,
+    operation::{OperationState, OperationWish, page::OperationQuery},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
@@ -119,6 +118,6 @@ async fn wish(
 /// The operation as it stands, and its address.
 pub(super) async fn accepted(services: &Services, cx: &OpContext, id: &OperationId) -> Result<Response, Refusal> {
     let operation = Operation::from(services.get_operation(cx, id).await?);
-    let location = format!("{}{}/operations/{id}", app::routes::base(), super::ROOT);
+    let location = format!("{}{}/operations/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(operation)).into_response())
 }

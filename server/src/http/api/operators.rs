@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{error::AppError, model::package::operator::OperatorDeed};
 use axum::{
     Extension, Json,
     extract::State,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
+use menagerie_model::{error::AppError, package::operator::OperatorDeed};
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{error::AppError, model::package::PackageDeed};
 use axum::{
     Extension, Json,
     extract::{Request, State},
     http::StatusCode,
     response::{IntoResponse, Response},
 };
+use menagerie_model::{error::AppError, package::PackageDeed};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 

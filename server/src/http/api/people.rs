@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::{AccountForm, AccountId, BindingId, PeopleQuery};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::{AccountForm, AccountId, BindingId, PeopleQuery};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 

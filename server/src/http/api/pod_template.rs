@@ -2,15 +2,15 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::{
-    error::AppError,
-    model::pod_template::{PodForm, PodKey, TypedPod},
-};
 use axum::{
     Extension, Json,
     extract::State,
     http::HeaderMap,
     response::{IntoResponse, Response},
+};
+use menagerie_model::{
+    action::pod_template::{PodForm, PodKey, TypedPod},
+    error::AppError,
 };
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::access::AccountId;
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::access::AccountId;
 use serde::Deserialize;
 use utoipa::IntoParams;
 

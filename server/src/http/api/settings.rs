@@ -2,15 +2,15 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use app::{
-    error::AppError,
-    model::setting::{ConfigureForm, SettingKey, TypedSetting},
-};
 use axum::{
     Extension, Json,
     extract::State,
     http::HeaderMap,
     response::{IntoResponse, Response},
+};
+use menagerie_model::{
+    action::setting::{ConfigureForm, SettingKey, TypedSetting},
+    error::AppError,
 };
 use serde::Deserialize;
 use utoipa::ToSchema;

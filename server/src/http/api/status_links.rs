@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    EnsembleName,
-    status_link::{self, StatusLinkForm},
-};
 use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{status_link, status_link::StatusLinkForm},
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::page::TimelineQuery;
 use axum::{Extension, Json, extract::State};
+use menagerie_model::ensemble::timeline::TimelineQuery;
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::what_if::{self, WhatIfQuery};
 use axum::{Extension, Json, extract::State};
+use menagerie_model::fleet::{what_if, what_if::WhatIfQuery};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 

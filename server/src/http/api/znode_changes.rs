@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    EnsembleName,
-    znode_change::{ZnodeChange, ZnodeDeed, ZnodeForm},
-};
 use axum::{
     Extension, Json,
     extract::State,
     http::header,
     response::{IntoResponse, Response},
+};
+use menagerie_model::{
+    EnsembleName,
+    znode::change::{ZnodeChange, ZnodeDeed, ZnodeForm},
 };
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    create::Field,
-    znode_change::{FileFault, ZnodeFault},
-};
 use axum::{
     Extension, Json,
     body::Body as Bytes,
     extract::State,
     http::header,
     response::{IntoResponse, Response},
+};
+use menagerie_model::{
+    action::create::Field,
+    znode::change::{FileFault, ZnodeFault},
 };
 use serde::Deserialize;
 use tracing::error;

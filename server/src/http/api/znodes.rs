@@ -2,11 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::{
-    page::{CompareQuery, FindQuery},
-    znode::{CHILDREN_PAGE, ChildrenPage, DataForm, ZnodeQuery},
-};
 use axum::{Extension, Json, extract::State};
+use menagerie_model::znode::{CHILDREN_PAGE, ChildrenPage, DataForm, ZnodeQuery, compare::CompareQuery, search::FindQuery};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 

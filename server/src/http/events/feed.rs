@@ -2,13 +2,13 @@
 
 use std::{convert::Infallible, sync::Arc, time::Duration};
 
-use app::model::{
-    EnsembleName, EnsemblePage, Viewer,
-    live::{LiveEvent, News},
-};
 use axum::response::{
     IntoResponse, Response,
     sse::{Event, Sse},
+};
+use menagerie_model::{
+    EnsembleName, EnsemblePage, Viewer,
+    live::{LiveEvent, News},
 };
 use serde::Serialize;
 use tokio::time::{Instant, sleep, sleep_until};

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Shared,
     fleet::{FleetPage, FleetQuery, FleetRow},
     live::{FleetNews, News},

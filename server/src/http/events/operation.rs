@@ -2,10 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     OperationId,
     live::News,
-    page::{OperationPage, OperationQuery, OperationsPage},
+    operation::page::{OperationPage, OperationQuery, OperationsPage},
 };
 
 use super::feed::Feed;

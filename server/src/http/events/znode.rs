@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
     live::{Moved, News, ZnodeNews, ZnodeNow},
     znode::ZnodePath,

@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::alert::{MuteForm, ThresholdForm},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::alert::{MuteForm, ThresholdForm};
+use menagerie_routes as routes;
 
 use crate::{
     context::OpContext,

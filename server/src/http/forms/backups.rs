@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::{EnsembleName, backup::RestoreForm},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::{EnsembleName, backup::RestoreForm};
+use menagerie_routes as routes;
 
 use crate::{
     context::OpContext,

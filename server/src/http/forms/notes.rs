@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
-use app::{
-    model::{EnsembleName, access::Scope, findings::AcceptForm, fleet::FleetQuery},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::{
+    EnsembleName,
+    access::Scope,
+    fleet::{FleetQuery, findings::AcceptForm},
+};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use super::sent;

@@ -2,16 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, object_deed::ObjectDeed},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{EnsembleName, error::AppError, fleet::object_deed::ObjectDeed};
+use menagerie_routes as routes;
 
 use super::Confirm;
 use crate::{

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{model::pod_template::PodForm, routes};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::action::pod_template::PodForm;
+use menagerie_routes as routes;
 
 use super::{EnsemblePath, lead, sent};
 use crate::{context::OpContext, service::Services};

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{model::plan::Intent, routes};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::Response,
 };
+use menagerie_model::plan::Intent;
+use menagerie_routes as routes;
 
 use super::{Confirm, EnsemblePath, lead};
 use crate::{context::OpContext, service::Services};

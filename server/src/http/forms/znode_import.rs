@@ -2,16 +2,6 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use app::{
-    model::{
-        EnsembleName,
-        create::{Field, FieldFault},
-        page::ImportFound,
-        znode::ZnodePath,
-        znode_change::{FileFault, ZnodeFault},
-    },
-    routes,
-};
 use axum::{
     Extension,
     body::Body,
@@ -19,6 +9,16 @@ use axum::{
     http::Method,
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{
+    EnsembleName,
+    action::create::{Field, FieldFault},
+    znode::{
+        ZnodePath,
+        change::{FileFault, ZnodeFault},
+        import::ImportFound,
+    },
+};
+use menagerie_routes as routes;
 
 use super::znodes::show_changed;
 use crate::{

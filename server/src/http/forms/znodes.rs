@@ -2,16 +2,6 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName,
-        page::CompareQuery,
-        znode::ZnodePath,
-        znode_change::{ZnodeDeed, ZnodeForm, ZnodeObstacle},
-    },
-    routes,
-};
 use axum::{
     Extension, Form,
     body::Body,
@@ -19,6 +9,16 @@ use axum::{
     http::{Method, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    znode::{
+        ZnodePath,
+        change::{ZnodeDeed, ZnodeForm, ZnodeObstacle},
+        compare::CompareQuery,
+    },
+};
+use menagerie_routes as routes;
 
 use super::sent;
 use crate::{

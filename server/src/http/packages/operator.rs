@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::package::operator::{OperatorDeed, OperatorForm},
-    routes,
-};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::{
+    error::AppError,
+    package::operator::{OperatorDeed, OperatorForm},
+};
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use super::{Confirm, again, back};

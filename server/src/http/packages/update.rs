@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use app::{model::EnsembleName, routes};
 use axum::{
     Extension, Form,
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_model::EnsembleName;
+use menagerie_routes as routes;
 use serde::Deserialize;
 
 use crate::{

@@ -2,43 +2,54 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
-        access::{CompanyPage, CompanyQuery, CredentialsPage, Fresh, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
-        alerts::{AlertsPage, ReceiversPage, RulesPage},
-        audit::{AuditPage, AuditQuery},
-        client::Clients,
+use app::{response::say_status, server_fns::Backend};
+use async_trait::async_trait;
+use menagerie_model::{
+    EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
+    access::{CompanyPage, CompanyQuery, CredentialsPage, Fresh, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
+    action::{
         create::CreateForm,
+        forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
+        pod_template::PodForm,
+        setting::ConfigureForm,
+    },
+    alert::page::{AlertsPage, ReceiversPage, RulesPage},
+    audit::{AuditPage, AuditQuery},
+    backup::page::BackupsPage,
+    ensemble::{
+        client::Clients,
+        log_page::{LogPage, LogQuery},
+        status_link::StatusLinksPage,
+        timeline::{TimelinePage, TimelineQuery},
+    },
+    error::AppError,
+    fleet::{
+        FleetPage, FleetQuery,
         findings::FindingsPage,
-        fleet::{FleetPage, FleetQuery},
-        manifest::{Manifest, ManifestQuery},
         object_deed::ObjectDeed,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
-        package::{
-            PackageDeed, PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage, Reviewed,
-            operator::{OperatorDeed, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
-        },
-        page::{
-            BackupsPage, ComparePage, CompareQuery, ConfigurePage, CreatePage, FindPage, FindQuery, ImportFound, ImportPage, LogPage,
-            LogQuery, OperationPage, OperationQuery, OperationsPage, PodTemplatePage, RestartPage, TimelinePage, TimelineQuery,
-            UpgradePage, UsagePage, ZnodeChangePage, ZnodePage,
-        },
-        plan::{Intent, Plan, RestartBy},
-        pod_template::PodForm,
         search::Found,
-        setting::ConfigureForm,
-        status_link::StatusLinksPage,
         what_if::{WhatIfPage, WhatIfQuery},
-        znode::{ZnodePath, ZnodeQuery, pasted},
-        znode_change::{ZnodeDeed, ZnodeForm},
     },
-    response::say_status,
-    routes,
-    server_fns::Backend,
+    kubernetes::manifest::{Manifest, ManifestQuery},
+    operation::page::{OperationPage, OperationQuery, OperationsPage},
+    package::{
+        PackageDeed, PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage, Reviewed,
+        operator::{OperatorDeed, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
+    },
+    plan::{Intent, Plan, RestartBy},
+    znode::{
+        ZnodePath, ZnodeQuery,
+        change::{ZnodeDeed, ZnodeForm},
+        compare::{ComparePage, CompareQuery},
+        import::{ImportFound, ImportPage},
+        page::{ZnodeChangePage, ZnodePage},
+        pasted,
+        search::{FindPage, FindQuery},
+        usage_page::UsagePage,
+    },
 };
-use async_trait::async_trait;
+use menagerie_routes as routes;
 use tokio::time::sleep;
 
 use crate::{

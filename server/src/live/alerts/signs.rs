@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Health, MemberState, Timestamp,
     alert::{Evidence, InForce, Rule},
+    ensemble::gauge::Gauge,
     fleet::ClusterState,
-    gauge::Gauge,
 };
 
 /// What one look shows.

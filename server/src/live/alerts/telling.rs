@@ -1,7 +1,7 @@
 //! What a receiver still has to hear. There is no queue: each alert knows who has heard of it, so a mute that ends, a night that is over and a receiver
 //! that comes back all lead to one message of what is so then.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     alert::{Alert, AlertEvent, DeliveryFault},
     timestamp::DAY,

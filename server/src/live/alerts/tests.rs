@@ -1,12 +1,12 @@
 use std::{sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Underway,
     access::Scope,
     alert::{Alert, Evidence, InForce, Rule, Threshold},
-    finding::Finding,
+    ensemble::finding::Finding,
     fleet::ClusterState,
-    selector::Labels,
+    kubernetes::selector::Labels,
     timestamp::{DAY, HOUR},
 };
 

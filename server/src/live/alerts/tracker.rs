@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::Scope,
     alert::{Alert, AlertEvent, Evidence, InForce, Rule},

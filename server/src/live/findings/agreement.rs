@@ -1,6 +1,6 @@
 //! Whether the members that serve agree: one version, the same data by ZooKeeper's own digest, and the same number of znodes at the same zxid.
 
-use app::model::{Timestamp, Zxid, finding::Finding};
+use menagerie_model::{Timestamp, Zxid, ensemble::finding::Finding};
 
 use crate::live::projection::Sight;
 

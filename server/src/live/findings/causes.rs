@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{
+use menagerie_model::{
     MemberState, MyId, Timestamp,
-    finding::Finding,
-    member::{Member, PodFacts},
+    ensemble::{
+        finding::Finding,
+        member::{Member, PodFacts},
+    },
 };
 
 use super::{Sight, faults};

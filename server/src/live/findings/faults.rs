@@ -1,6 +1,6 @@
 //! Why members do not serve by their own logs, once for all of which the same is true.
 
-use app::model::{Member, MemberState, MyId, ServerFault, Timestamp, finding::Finding};
+use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, ensemble::finding::Finding};
 
 use crate::{
     live::projection::Sight,

@@ -1,6 +1,6 @@
 //! What will go wrong if it goes on like this. Each is told once, of its worst member, from the limit of its alert rule on.
 
-use app::model::{Member, Timestamp, alert::Rule, finding::Finding};
+use menagerie_model::{Member, Timestamp, alert::Rule, ensemble::finding::Finding};
 
 use crate::live::projection::Sight;
 
@@ -29,9 +29,9 @@ fn finding(rule: Rule, member: &Member) -> Option<Finding> {
 
 #[cfg(test)]
 mod tests {
-    use app::model::{
+    use menagerie_model::{
         Health,
-        survey::{Crowd, Filling, Survey, Usage, Validity},
+        ensemble::survey::{Crowd, Filling, Survey, Usage, Validity},
         timestamp::{DAY, HOUR},
     };
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{MyId, Timestamp, finding::Finding};
+use menagerie_model::{MyId, Timestamp, ensemble::finding::Finding};
 
 use crate::{
     live::projection::Sight,

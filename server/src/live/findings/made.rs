@@ -1,10 +1,12 @@
 //! How an ensemble was made: by which release of ZooKeeper, and whether its members know that it has served.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
-    driver::DriverKind,
-    finding::Finding,
-    release::{Known, ReleaseFlaw},
+    ensemble::{
+        driver::DriverKind,
+        finding::Finding,
+        release::{Known, ReleaseFlaw},
+    },
 };
 
 use crate::{live::projection::Sight, observed::ObservedEnsemble};

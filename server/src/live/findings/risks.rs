@@ -1,6 +1,10 @@
 //! What goes well until it does not: data that outgrows the heap, an epoch that ends, doors that stand open, a branch without fixes.
 
-use app::model::{MemberState, Timestamp, driver::DriverKind, finding::Finding, heap, member::Source, release, timestamp::DAY};
+use menagerie_model::{
+    MemberState, Timestamp,
+    ensemble::{driver::DriverKind, finding::Finding, heap, member::Source, release},
+    timestamp::DAY,
+};
 
 use crate::{
     live::projection::Sight,

@@ -1,6 +1,6 @@
 //! Voters that their StatefulSet no longer wants: somebody changed its number, and the configuration still counts them.
 
-use app::model::{MemberState, finding::Finding};
+use menagerie_model::{MemberState, ensemble::finding::Finding};
 
 use crate::{
     live::projection::{Sight, is_pod_of},

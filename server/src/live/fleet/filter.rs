@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, EnsembleStatus, Health, driver::DriverKind, fleet::FleetQuery};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, ensemble::driver::DriverKind, fleet::FleetQuery};
 
 use super::Operations;
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Health,
     fleet::{FleetQuery, Sort},
 };

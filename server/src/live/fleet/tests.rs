@@ -1,4 +1,5 @@
-use app::model::Underway;
+use menagerie_i18n::Words;
+use menagerie_model::Underway;
 
 use super::*;
 use crate::live::example::{StatusExample, status};
@@ -33,7 +34,7 @@ fn a_row_that_needs_attention_says_its_two_worst_facts_in_each_language() {
         page(&[Arc::new(troubled)], &FleetQuery::default(), None, vec![], Timestamp::from_ms(0)).rows.remove(0).why
     };
     for language in Language::ALL {
-        let facts = language.words().finding.facts(&[&findings[0], &findings[2]], Timestamp::from_ms(0));
+        let facts = Words::of(language).finding.facts(&[&findings[0], &findings[2]], Timestamp::from_ms(0));
         assert_eq!(language.own(&why(Health::NoQuorum)), &facts);
     }
     assert_eq!(why(Health::Serves), ["", ""]);

@@ -1,11 +1,13 @@
 //! What happened between two states, causes before their effects.
 
-use app::model::{
+use menagerie_model::{
     MyId,
-    finding::Finding,
-    past::{PastMember, PastState},
-    survey::REPORTED_SETTINGS,
-    timeline::{Event, MemberEvent},
+    ensemble::{
+        finding::Finding,
+        past::{PastMember, PastState},
+        survey::REPORTED_SETTINGS,
+        timeline::{Event, MemberEvent},
+    },
 };
 
 /// Everything that differs.

@@ -2,10 +2,12 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
-    past::{PastMember, PastState},
-    status::KubeEvent,
+    ensemble::{
+        past::{PastMember, PastState},
+        status::KubeEvent,
+    },
     timestamp::HOUR,
 };
 

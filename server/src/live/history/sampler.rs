@@ -1,9 +1,11 @@
 //! The numbers of one ensemble, a minute at a time. It polls nobody: it reads what the probes have learnt.
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
-    member::{Mntr, Seen},
-    series::{Metric, ROLES, Series},
+    ensemble::{
+        member::{Mntr, Seen},
+        series::{Metric, ROLES, Series},
+    },
     timestamp::MINUTE,
 };
 

@@ -3,10 +3,12 @@
 
 use std::cmp::Reverse;
 
-use app::model::{
+use menagerie_model::{
     MemberState, Timestamp,
-    series::{Line, Metric, Series},
-    timeline::{Entry, Event, MemberEvent},
+    ensemble::{
+        series::{Line, Metric, Series},
+        timeline::{Entry, Event, MemberEvent},
+    },
     timestamp::MINUTE,
 };
 

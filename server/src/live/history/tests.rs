@@ -1,8 +1,10 @@
-use app::model::{
+use menagerie_model::{
     Health, MemberState, Timestamp,
-    member::{Load, Mntr, Seen, Source, Spent},
-    series::{Metric, Series},
-    timeline::{Event, MemberEvent},
+    ensemble::{
+        member::{Load, Mntr, Seen, Source, Spent},
+        series::{Metric, Series},
+        timeline::{Event, MemberEvent},
+    },
     timestamp::{HOUR, MINUTE},
 };
 

@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use app::model::{EnsembleName, Timestamp, driver::Layout};
+use menagerie_model::{EnsembleName, Timestamp, ensemble::driver::Layout};
 
 use crate::observed::{Committed, ObservedEnsemble, Probes, Remembered, Told, join};
 

@@ -1,6 +1,6 @@
 //! Voters that run where nobody here looks. Their leader knows how they are, where it is one of those that are seen.
 
-use app::model::{MemberState, Timestamp, finding::Finding};
+use menagerie_model::{MemberState, Timestamp, ensemble::finding::Finding};
 
 use super::Sight;
 use crate::observed::Told;

@@ -1,18 +1,22 @@
 //! Ensembles for the tests of the fold, built in the words of the product: `ensemble("orders").voters(3).leader(2).down(3)`.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, MyId, OperationId, Timestamp, Underway, Votes, Zxid,
     action::ActionKind,
-    driver::{DriverKind, Layout},
-    member::{Mntr, PeerType, PodFacts, Seen, Source, Srvr, Volume},
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::{Mntr, PeerType, PodFacts, Seen, Source, Srvr, Volume},
+        stopped::Stopped,
+        survey::Survey,
+    },
     operation::{OperationRow, OperationState},
-    stopped::Stopped,
-    survey::Survey,
 };
 
 use super::project;
-use crate::live::underway;
-use crate::observed::{Answer, Committed, LastWords, Mode, ObservedEnsemble, ObservedMember, Probes, Startup, Told};
+use crate::{
+    live::underway,
+    observed::{Answer, Committed, LastWords, Mode, ObservedEnsemble, ObservedMember, Probes, Startup, Told},
+};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 const PATIENCE_MS: i64 = 8_000;

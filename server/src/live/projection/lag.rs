@@ -1,7 +1,7 @@
 //! Lag without false alarms. Answers come at different moments, and a busy leader runs ahead between two of them: a member lags when it still
 //! lacks what the leader had some seconds before the member answered.
 
-use app::model::{MemberState, Timestamp, Zxid};
+use menagerie_model::{MemberState, Timestamp, Zxid};
 
 use super::Sight;
 

@@ -1,6 +1,6 @@
 //! Who leads, when one says so, two do, or none that is seen.
 
-use app::model::{EnsembleStatus, Health, MemberState, Timestamp, finding::Finding};
+use menagerie_model::{EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding};
 
 use super::Sight;
 

@@ -1,11 +1,13 @@
 //! One member's state: its own answer first, its pod second. A pod that is Ready says nothing about serving.
 
-use app::model::{
+use menagerie_model::{
     Cell, Member, MemberState, MyId, Timestamp,
-    finding::DownCause,
-    member::{PeerType, PodFacts},
-    storage::Storage,
-    survey::Survey,
+    ensemble::{
+        finding::DownCause,
+        member::{PeerType, PodFacts},
+        storage::Storage,
+        survey::Survey,
+    },
 };
 
 use crate::observed::{Answer, Mode, ObservedMember, ProbeMemory};

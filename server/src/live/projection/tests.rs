@@ -1,7 +1,9 @@
-use app::model::{
+use menagerie_model::{
     Cell, MyId, ServerFault, Votes, Zxid,
-    finding::{DownCause, Finding},
-    member::{Mntr, Source},
+    ensemble::{
+        finding::{DownCause, Finding},
+        member::{Mntr, Source},
+    },
 };
 
 use super::{
@@ -251,7 +253,7 @@ fn a_release_that_loses_data_is_named_and_one_that_is_supported_is_not() {
 #[test]
 fn packaged_release_is_not_advised_to_upgrade() {
     let example = (1..=3).fold(three().packaged(), |example, myid| example.srvr(myid, |srvr| srvr.version = "3.7.2".into()));
-    let advice: Vec<_> = example.status().findings.iter().map(app::words::ENGLISH.finding.advice).collect();
+    let advice: Vec<_> = example.status().findings.iter().map(menagerie_i18n::ENGLISH.finding.advice).collect();
     assert_eq!(advice.len(), 2);
     assert!(advice.iter().all(|advice| advice.contains("package") && !advice.contains("upgrade")), "{advice:?}");
 }

@@ -1,6 +1,6 @@
 //! What the members come to together: the quorum and its strip, clients, version, and figures that one member tells for all.
 
-use app::model::{Member, MemberState, MyId, Quorum, Votes};
+use menagerie_model::{Member, MemberState, MyId, Quorum, Votes};
 
 use super::Sight;
 

@@ -1,7 +1,7 @@
 //! Who votes, and how much each counts: the committed configuration or the voting view, whichever was told last, else as many as the running
 //! configuration has by a member's `mntr`, else as many as Kubernetes wants. Who is not seen is down, and never absent from the sum.
 
-use app::model::{Member, MemberState, MyId, Timestamp, Votes, member::PeerType};
+use menagerie_model::{Member, MemberState, MyId, Timestamp, Votes, ensemble::member::PeerType};
 
 use super::{Sight, member};
 use crate::observed::{ObservedEnsemble, ProbeMemory, Told};

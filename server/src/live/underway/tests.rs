@@ -1,6 +1,6 @@
 use std::{collections::HashMap, sync::Arc};
 
-use app::model::{Cell, Health, Timestamp, Underway, action::ActionKind as A, operation::OperationState as S};
+use menagerie_model::{Cell, Health, Timestamp, Underway, action::ActionKind as A, operation::OperationState as S};
 
 use crate::{
     live::{

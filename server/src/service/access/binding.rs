@@ -1,11 +1,9 @@
 //! Binding roles and taking them away: within the part of the fleet that one is an administrator of.
 
-use app::{
+use menagerie_model::{
+    access::{AccountId, Binding, BindingId, Verb},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{AccountId, Binding, BindingId, Verb},
-        audit::AuditAction,
-    },
 };
 use serde_json::json;
 use uuid::Uuid;

@@ -1,8 +1,8 @@
 //! What is typed into the forms of access, as values; the first thing that is wrong, with its field.
 
-use app::model::{
+use menagerie_model::{
     access::{AccountKind, Binding, Role, Scope},
-    create::{Field, FieldFault},
+    action::create::{Field, FieldFault},
 };
 use uuid::Uuid;
 
@@ -72,7 +72,7 @@ pub(crate) fn password(typed: &str) -> Result<()> {
 }
 
 /// An id as it stands in addresses; what is none is nobody's.
-pub(super) fn id(text: &str, missing: app::error::AppError) -> Result<Uuid> {
+pub(super) fn id(text: &str, missing: menagerie_model::error::AppError) -> Result<Uuid> {
     Uuid::parse_str(text).map_err(|_| Error::new(missing, "could not read an id"))
 }
 
@@ -86,7 +86,7 @@ fn cut(typed: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use app::error::AppError;
+    use menagerie_model::error::AppError;
 
     use super::*;
 

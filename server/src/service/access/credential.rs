@@ -3,14 +3,12 @@
 
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    EnsembleName,
+    access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
+    action::create::{Field, FieldFault},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        EnsembleName,
-        access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
-        audit::AuditAction,
-        create::{Field, FieldFault},
-    },
 };
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;

@@ -1,12 +1,10 @@
 //! Rules for groups of the company's sign-in. They give rights as bindings do, so they are decided as those are: within the part of the fleet that one is an
 //! administrator of.
 
-use app::{
+use menagerie_model::{
+    access::{Binding, CompanyPage, CompanyQuery, GroupRule, GroupRuleForm, GroupRuleId, Provider, Verb},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{Binding, CompanyPage, CompanyQuery, GroupRule, GroupRuleForm, GroupRuleId, Provider, Verb},
-        audit::AuditAction,
-    },
 };
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -1,11 +1,9 @@
 //! Accounts: listing, adding, disabling, passwords.
 
-use app::{
+use menagerie_model::{
+    access::{AccountForm, AccountId, AccountKind, AccountRow, Fresh, PeoplePage, PeopleQuery, Rights, Verb},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{AccountForm, AccountId, AccountKind, AccountRow, Fresh, PeoplePage, PeopleQuery, Rights, Verb},
-        audit::AuditAction,
-    },
 };
 use secrecy::SecretString;
 use serde_json::json;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{
+use menagerie_model::{
     access::{Scope, Verb},
-    create::{Field, FieldFault},
+    action::create::{Field, FieldFault},
 };
 
 use super::{super::operation::invalid, Services};

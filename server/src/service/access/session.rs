@@ -1,11 +1,9 @@
 //! Web sessions: one's own, and for administrators of everything anybody's.
 
-use app::{
+use menagerie_model::{
+    access::{AccountId, SessionRow, SessionsPage, Verb},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{AccountId, SessionRow, SessionsPage, Verb},
-        audit::AuditAction,
-    },
 };
 use serde_json::json;
 use uuid::Uuid;

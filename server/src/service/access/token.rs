@@ -1,12 +1,10 @@
 //! API tokens: one's own; for administrators of everything those of programs and everybody's list.
 
-use app::{
+use menagerie_model::{
+    access::{Fresh, TokenForm, TokenId, TokensPage, Verb},
+    action::create::{Field, FieldFault},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        access::{Fresh, TokenForm, TokenId, TokensPage, Verb},
-        audit::AuditAction,
-        create::{Field, FieldFault},
-    },
 };
 use serde_json::json;
 use uuid::Uuid;
@@ -57,7 +55,7 @@ impl Services {
             // It would give no more than its owner has in any case; refused, it misleads nobody.
             return Err(invalid(Field::Scope, FieldFault::NotGranted));
         }
-        let (_, owner) = self.account_named(&app::model::access::AccountId(account.to_string())).await?;
+        let (_, owner) = self.account_named(&menagerie_model::access::AccountId(account.to_string())).await?;
         let made = secret::token();
         let expires_at = self.clock.now().plus_ms(i64::from(days) * DAY_MS);
         let after = json!({ "account": owner, "token": name, "hint": made.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });

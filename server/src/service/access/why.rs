@@ -1,6 +1,6 @@
 //! Why somebody may do something, or not.
 
-use app::model::access::{AccountKind, Bearing, Role, Scope, Verb, Why, WhyQuery};
+use menagerie_model::access::{AccountKind, Bearing, Role, Scope, Verb, Why, WhyQuery};
 
 use super::Services;
 use crate::context::OpContext;

@@ -5,7 +5,7 @@ use std::{
     time::Instant,
 };
 
-use app::error::AppError;
+use menagerie_model::error::AppError;
 use tower_sessions::session::Id;
 use uuid::Uuid;
 

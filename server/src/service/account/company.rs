@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::{error::AppError, model::timestamp::HOUR};
+use menagerie_model::{error::AppError, timestamp::HOUR};
 use serde_json::{Value, json};
 use tower_sessions::session::Id;
 use tracing::{info, warn};
@@ -119,7 +119,7 @@ impl Accounts {
         Ok(self.store.delete_session(&session.key).await?)
     }
 
-    fn next_renewal(&self) -> app::model::Timestamp {
+    fn next_renewal(&self) -> menagerie_model::Timestamp {
         let after = self.company().map_or(Duration::ZERO, |company| Duration::from_secs(company.config().renew_s.into()));
         self.clock.now().plus_ms(after.as_millis() as i64)
     }

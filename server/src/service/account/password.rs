@@ -3,11 +3,11 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::error::AppError;
 use argon2::{
     Argon2,
     password_hash::{PasswordHash, PasswordHasher, PasswordVerifier, SaltString},
 };
+use menagerie_model::error::AppError;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::{sync::Semaphore, task::spawn_blocking, time::timeout};
 

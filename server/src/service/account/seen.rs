@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use uuid::Uuid;
 
 /// Accounts and tokens remembered between two writings; the rest is noted the next time.

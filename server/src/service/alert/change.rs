@@ -1,15 +1,13 @@
 //! Acknowledging and muting, for whoever may configure what the alerts are about. Both are in the audit and on the timeline.
 
-use app::{
+use menagerie_model::{
+    Verb,
+    access::Scope,
+    action::create::{Field, FieldFault},
+    alert::{AlertEvent, Mute, MuteForm, Rule},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        Verb,
-        access::Scope,
-        alert::{AlertEvent, Mute, MuteForm, Rule},
-        audit::AuditAction,
-        create::{Field, FieldFault},
-        timestamp::HOUR,
-    },
+    timestamp::HOUR,
 };
 use serde_json::{Value, json};
 use uuid::Uuid;

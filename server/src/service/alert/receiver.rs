@@ -1,10 +1,12 @@
 //! Receivers and their deliveries, which name ensembles of the whole fleet: for administrators of everything.
 
-use app::model::{
+use menagerie_model::{
     Verb,
     access::Scope,
-    alert::Delivery,
-    alerts::{Receiver, ReceiversPage},
+    alert::{
+        Delivery,
+        page::{Receiver, ReceiversPage},
+    },
     audit::AuditAction,
 };
 use serde_json::json;

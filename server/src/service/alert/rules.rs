@@ -1,13 +1,15 @@
 //! The rules as they are applied, and other thresholds for a part of the fleet.
 
-use app::model::{
+use menagerie_model::{
     Verb,
     access::Scope,
-    alert::{InForce, Rule, Threshold, ThresholdForm},
-    alerts::{RuleRow, RulesPage},
+    action::create::{Field, FieldFault},
+    alert::{
+        InForce, Rule, Threshold, ThresholdForm,
+        page::{RuleRow, RulesPage},
+    },
     audit::AuditAction,
-    create::{Field, FieldFault},
-    selector::Selector,
+    kubernetes::selector::Selector,
 };
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -1,6 +1,6 @@
 //! Finds out whether backups of earlier releases are complete. Those didn't count hidden digests.
 
-use app::model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp};
 use tracing::warn;
 
 use super::file::{Records, unreadable};

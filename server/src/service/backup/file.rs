@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use app::{error::AppError, model::backup::BackupObstacle};
 use flate2::write::GzDecoder;
 use futures::TryStreamExt;
 use hyper::body::Bytes;
+use menagerie_model::{backup::BackupObstacle, error::AppError};
 
 use crate::{archive::Content, error::Error, service::znode::Record};
 
@@ -65,9 +65,9 @@ pub fn unreadable(error: io::Error) -> Error {
 
 #[cfg(test)]
 mod tests {
-    use app::model::znode::ZnodePath;
     use flate2::{Compression, write::GzEncoder};
     use futures::{StreamExt, stream};
+    use menagerie_model::znode::ZnodePath;
 
     use super::*;
 

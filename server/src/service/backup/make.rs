@@ -6,14 +6,14 @@ use std::{
     time::Duration,
 };
 
-use app::model::{
+use flate2::{Compression, write::GzEncoder};
+use futures::{StreamExt, stream};
+use hyper::body::Bytes;
+use menagerie_model::{
     EnsembleName, Verb,
     audit::AuditAction,
     backup::{Backup, BackupObstacle, BackupState},
 };
-use flate2::{Compression, write::GzEncoder};
-use futures::{StreamExt, stream};
-use hyper::body::Bytes;
 use tokio::time::Instant;
 use tracing::{info, warn};
 

@@ -4,16 +4,14 @@ mod passes;
 
 use std::{sync::Arc, time::Duration};
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::Scope,
-        audit::AuditAction,
-        backup::{Backup, BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
-    },
-};
 use futures::future::join_all;
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    audit::AuditAction,
+    backup::{Backup, BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+    error::AppError,
+};
 use serde_json::json;
 use tokio::time::timeout;
 

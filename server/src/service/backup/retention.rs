@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     backup::{Backup, BackupState},
 };

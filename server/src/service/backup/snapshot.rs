@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{EnsembleName, Verb, audit::AuditAction, backup::BackupObstacle, release::number};
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backup::BackupObstacle, ensemble::release::number};
 use serde_json::json;
 use tokio::time::timeout;
 

@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 use moka::future::Cache;
 use tokio::{
     sync::Mutex,

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use app::model::{EnsembleName, Verb, client::ClientSession, znode::ZnodePath};
 use futures::future::join_all;
+use menagerie_model::{EnsembleName, Verb, ensemble::client::ClientSession, znode::ZnodePath};
 use tokio::time::timeout;
 
 use super::{LIMIT, MAX_AGE, hex};

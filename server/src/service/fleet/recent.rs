@@ -7,7 +7,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use app::model::{Timestamp, access::Scope, fleet::ClusterState};
+use menagerie_model::{Timestamp, access::Scope, fleet::ClusterState};
 
 use crate::{live::Revision, service::OpenOperations};
 

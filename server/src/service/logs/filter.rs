@@ -2,10 +2,12 @@
 
 use std::ops::Range;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
-    log::{LogEntry, LogLevel},
-    page::LogQuery,
+    ensemble::{
+        log::{LogEntry, LogLevel},
+        log_page::LogQuery,
+    },
 };
 use regex::bytes::Regex;
 

@@ -2,10 +2,13 @@
 
 use std::{collections::VecDeque, io};
 
-use app::model::{Member, log::LogEntry, page::LogPage};
 use futures::{
     StreamExt, TryStreamExt,
     stream::{BoxStream, Fuse},
+};
+use menagerie_model::{
+    Member,
+    ensemble::{log::LogEntry, log_page::LogPage},
 };
 
 use super::filter::Filter;

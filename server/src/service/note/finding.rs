@@ -1,13 +1,11 @@
 //! Findings over the fleet, and accepting them: recorded, for a reason, and until a day.
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Verb,
+    audit::AuditAction,
     error::AppError,
-    model::{
-        EnsembleName, Verb,
-        audit::AuditAction,
-        findings::{AcceptForm, Acceptance, FindingsPage},
-        timestamp::DAY,
-    },
+    fleet::findings::{AcceptForm, Acceptance, FindingsPage},
+    timestamp::DAY,
 };
 use serde_json::json;
 

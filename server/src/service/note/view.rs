@@ -1,13 +1,11 @@
 //! Saved views: an address of the fleet under a name, for oneself or for those who see the same ensembles.
 
-use app::{
+use menagerie_model::{
+    SavedView, Verb,
+    action::create::{Field, FieldFault},
     error::AppError,
-    model::{
-        SavedView, Verb,
-        create::{Field, FieldFault},
-    },
-    routes,
 };
+use menagerie_routes as routes;
 use uuid::Uuid;
 
 use crate::{

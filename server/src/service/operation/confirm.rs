@@ -1,13 +1,11 @@
 //! Confirming a plan: it is made again, must be the one that was confirmed, must not be blocked, and is recorded together with its audit row
 //! before anything is touched.
 
-use app::{
+use menagerie_model::{
+    EnsembleName, OperationId,
+    action::create::{Field, FieldFault},
     error::AppError,
-    model::{
-        EnsembleName, OperationId,
-        create::{Field, FieldFault},
-        plan::{Intent, Plan},
-    },
+    plan::{Intent, Plan},
 };
 
 use crate::{

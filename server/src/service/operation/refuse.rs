@@ -1,9 +1,6 @@
 //! The audit of what was asked and refused: it names the kind of the refusal. It never turns a refusal into another one.
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, OperationId, action::ActionKind, audit::AuditAction, plan::Plan},
-};
+use menagerie_model::{EnsembleName, OperationId, action::ActionKind, audit::AuditAction, error::AppError, plan::Plan};
 use serde_json::json;
 use tracing::error;
 
@@ -35,7 +32,7 @@ impl Services {
     pub(super) fn intent(&self, cx: &OpContext, action: ActionKind, name: &EnsembleName, reason: &str, plan: Option<&Plan>) -> AuditIntent {
         let intent = AuditIntent::new(cx, audit_action(action), self.clock.now()).on(name).because(reason);
         let Some(plan) = plan else { return intent };
-        let size = |strip: &app::model::Strip| strip.voters.len();
+        let size = |strip: &menagerie_model::Strip| strip.voters.len();
         AuditIntent {
             before: Some(json!({"voters": size(&plan.now), "uid": plan.uid, "resource_version": plan.seen}).to_string()),
             after: Some(json!({"voters": size(&plan.after), "plan": plan.fingerprint, "intent": plan.intent}).to_string()),

@@ -3,8 +3,8 @@
 
 use std::{collections::BTreeMap, io::Read};
 
-use app::model::package::{PackageFault, PackageWrong};
 use flate2::read::MultiGzDecoder;
+use menagerie_model::package::{PackageFault, PackageWrong};
 use ruzstd::{
     decoding::StreamingDecoder,
     encoding::{CompressionLevel, compress_to_vec},

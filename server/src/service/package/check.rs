@@ -4,11 +4,11 @@
 mod metadata;
 mod objects;
 
-use app::model::package::{PackageCheck, PackageFault, PackageWrong};
+use menagerie_model::package::{PackageCheck, PackageFault, PackageWrong};
+use objects::Object;
 use sha2::{Digest, Sha256};
 
 use super::archive::{self, Files};
-use objects::Object;
 
 /// A Secret holds 1 MiB, of which its names need a little.
 const SECRET: usize = 1_000_000;

@@ -2,13 +2,11 @@
 
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    action::create::{Field, FieldFault},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        audit::AuditAction,
-        create::{Field, FieldFault},
-        package::{PackageDeed, PackagePlan},
-    },
+    package::{PackageDeed, PackagePlan},
 };
 use serde_json::json;
 

@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, PoisonError, RwLock},
 };
 
-use app::model::{EnsembleName, package::ActionRow};
+use menagerie_model::{EnsembleName, package::ActionRow};
 
 use crate::{cluster::Cluster, service::Services};
 
@@ -52,7 +52,7 @@ impl Services {
 
 #[cfg(test)]
 mod tests {
-    use app::model::Timestamp;
+    use menagerie_model::Timestamp;
 
     use super::*;
 

@@ -6,14 +6,12 @@ mod plan;
 
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    action::create::{Field, FieldFault, platform::repository},
+    audit::AuditAction,
+    ensemble::driver::DriverKind,
     error::AppError,
-    model::{
-        audit::AuditAction,
-        create::{Field, FieldFault, platform::repository},
-        driver::DriverKind,
-        package::operator::{OperatorDeed, OperatorForm, OperatorPage, OperatorPlan, OperatorSpec, check},
-    },
+    package::operator::{OperatorDeed, OperatorForm, OperatorPage, OperatorPlan, OperatorSpec, check},
 };
 use serde_json::json;
 

@@ -2,14 +2,12 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{
-        audit::AuditAction,
-        package::{PackageCheck, PackageFault, PackageState, PackageWrong, PublishPage, Replaced, Reviewed},
-    },
-};
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use menagerie_model::{
+    audit::AuditAction,
+    error::AppError,
+    package::{PackageCheck, PackageFault, PackageState, PackageWrong, PublishPage, Replaced, Reviewed},
+};
 use serde_json::json;
 
 use super::{

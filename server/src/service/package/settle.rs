@@ -4,17 +4,14 @@ mod operator;
 
 use std::time::Duration;
 
-use app::{
+use menagerie_model::{
+    EnsembleName,
     error::AppError,
-    model::{
-        EnsembleName,
-        package::{PackageRow, PackageState},
-    },
+    package::{PackageRow, PackageState},
 };
+pub(crate) use operator::{operator_is_gone, operator_is_ready, operator_is_updated};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
-
-pub(crate) use operator::{operator_is_gone, operator_is_ready, operator_is_updated};
 
 use super::refused;
 use crate::{

@@ -1,6 +1,6 @@
 //! Whether a template of Go can be read: every action is closed, and every block has its end. What it makes of its values only the platform knows.
 
-use app::model::package::TemplateFault;
+use menagerie_model::package::TemplateFault;
 
 const BLOCKS: [&str; 5] = ["if", "range", "with", "define", "block"];
 /// Of a text that is not closed so much is shown.

@@ -2,10 +2,7 @@
 
 use std::sync::Arc;
 
-use app::{
-    error::AppError,
-    model::{EnsembleName, Verb, audit::AuditAction, package::PackageUpdate},
-};
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, package::PackageUpdate};
 use serde_json::json;
 
 use super::{Settled, refused, settle};

@@ -1,10 +1,11 @@
 //! What can be done to an ensemble, each deed with the first thing in its way.
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus,
     action::ActionKind,
-    ensemble::Ability,
-    plan::{self, GuardFact, Plan, Situation},
+    ensemble::page::Ability,
+    plan,
+    plan::{GuardFact, Plan, Situation},
 };
 
 use crate::service::Services;

@@ -1,18 +1,19 @@
 //! What a plan needs that nobody has in memory, asked when it is made: the template and the settings of before for a repair, and what is left of a member
 //! that is to be replaced.
 
-use app::{
-    error::AppError,
-    model::{
-        EnsembleName, EnsembleStatus, MyId,
-        action::ActionKind,
-        operation::OperationState,
-        plan::{
-            Intent,
-            repair::{self, Before},
-            replace::{self, PlannedClaim, Remains},
-        },
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, MyId,
+    action::{
+        ActionKind,
         setting::{SettingChange, SettingsHome, SettingsObject},
+    },
+    error::AppError,
+    operation::OperationState,
+    plan::{
+        Intent, repair,
+        repair::Before,
+        replace,
+        replace::{PlannedClaim, Remains},
     },
 };
 

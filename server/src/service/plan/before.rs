@@ -1,10 +1,11 @@
 //! Whether the pods that a plan deletes can come back, asked before the first of them goes: once for the plan, and again by the engine for each pod.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    driver::DriverKind,
-    plan::{self, DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, before::Before},
-    pod_template::PodKey,
+    action::pod_template::PodKey,
+    ensemble::driver::DriverKind,
+    plan,
+    plan::{DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, before::Before},
 };
 
 use crate::{

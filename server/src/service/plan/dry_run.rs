@@ -1,10 +1,12 @@
 //! What Kubernetes says to the first write of a plan as a dry run: permission, admission and ownership show before anything is confirmed.
 
-use app::model::{
-    manifest::ObjectRef,
+use menagerie_model::{
+    action::{
+        pod_template::{PodChange, PodObject},
+        setting::{SettingChange, SettingsObject},
+    },
+    kubernetes::manifest::ObjectRef,
     plan::{Guard, GuardFact, Intent, Plan, RestartTrigger, Step, configure::timing},
-    pod_template::{PodChange, PodObject},
-    setting::{SettingChange, SettingsObject},
 };
 
 use crate::{

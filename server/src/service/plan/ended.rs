@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 use tokio::time::timeout;
 
 use crate::service::{OpenOperations, Services};

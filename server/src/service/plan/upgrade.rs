@@ -1,14 +1,12 @@
 //! Which versions an ensemble can be changed to: those that the configuration offers for whoever runs it. An image never comes from a request.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     access::Rights,
-    action::ActionKind,
-    create::VersionOffer,
-    page::UpgradePage,
+    action::{ActionKind, create::VersionOffer, forms::UpgradePage},
     plan::{
-        GuardFact,
-        upgrade::{self, Target, UpgradeChoice},
+        GuardFact, upgrade,
+        upgrade::{Target, UpgradeChoice},
     },
 };
 

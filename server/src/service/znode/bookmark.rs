@@ -1,6 +1,6 @@
 //! A person's bookmarks in an ensemble. They outlive their znodes: an ephemeral one comes back.
 
-use app::model::{EnsembleName, Verb, znode::ZnodePath};
+use menagerie_model::{EnsembleName, Verb, znode::ZnodePath};
 use tokio::time::timeout;
 
 use super::{PATIENCE, parse};

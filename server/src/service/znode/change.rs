@@ -10,20 +10,19 @@ mod prepare;
 mod settle;
 mod undo;
 
-pub use prepare::{is_kept_from, is_of_clients};
-
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Verb,
+    action::create::{Field, FieldFault},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        EnsembleName, Verb,
-        audit::AuditAction,
-        create::{Field, FieldFault},
-        znode::{Acl, ZnodePath},
-        znode_change::{Cleared, MAX_ZNODES, NoUndo, Seen, ZnodeChange, ZnodeMode, ZnodeObstacle},
+    znode::{
+        Acl, ZnodePath,
+        change::{Cleared, MAX_ZNODES, NoUndo, Seen, ZnodeChange, ZnodeMode, ZnodeObstacle},
     },
 };
+pub use prepare::{is_kept_from, is_of_clients};
 use serde_json::Value;
 
 use self::inverse::Inverse;

@@ -2,14 +2,14 @@
 
 use std::{cmp::Ordering, sync::Arc, time::Duration};
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
     error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::Scope,
-        page::{ComparePage, CompareQuery, Difference},
-        znode::ZnodePath,
-        znode_change::ZnodeObstacle,
+    znode::{
+        ZnodePath,
+        change::ZnodeObstacle,
+        compare::{ComparePage, CompareQuery, Difference},
     },
 };
 use tokio::time::Instant;

@@ -2,7 +2,10 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use app::model::{EnsembleName, Verb, page::Difference, znode::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb,
+    znode::{ZnodePath, compare::Difference},
+};
 use tokio::time::Instant;
 
 use super::{

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znode::ZnodePath};
 
 use super::Trouble;
 use crate::{

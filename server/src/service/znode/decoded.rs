@@ -25,7 +25,7 @@ mod utf;
 mod wire;
 mod xml;
 
-use app::model::znode::DataFormat;
+use menagerie_model::znode::DataFormat;
 
 /// Reads data by its path and bytes.
 type Decode = fn(&str, &[u8]) -> Option<String>;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
     access::Rights,
     znode::{Acl, ZnodePath},

@@ -1,6 +1,6 @@
 //! The znodes that a page shows, as they are now.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
     live::{Moved, ZnodeNow},
     znode::{ZnodePath, ZnodeQuery},

@@ -1,16 +1,18 @@
 //! Importing a tree: what is there already stays as it is, unless it shall be replaced.
 
-use app::model::{
+use std::sync::Arc;
+
+use menagerie_model::{
     EnsembleName, Verb, Zxid,
+    action::create::{Field, FieldFault},
     audit::AuditAction,
-    create::{Field, FieldFault},
-    page::ImportPage,
-    znode::{Acl, ZnodePath},
-    znode_change::{ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle, parse_acl},
+    znode::{
+        Acl, ZnodePath,
+        change::{ZnodeDeed, ZnodeFault, ZnodeMode, ZnodeObstacle, parse_acl},
+        import::ImportPage,
+    },
 };
 use serde_json::json;
-
-use std::sync::Arc;
 
 use super::{
     Trouble, acl_bytes,

@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeSet, ops::Range, sync::Arc};
 
-use app::model::{
+use futures::future::try_join_all;
+use menagerie_model::{
     EnsembleName,
     znode::{CHILDREN_PAGE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
 };
-use futures::future::try_join_all;
 
 use crate::{
     service::Services,

@@ -2,8 +2,8 @@
 
 use std::io::Read;
 
-use app::model::znode::Packing;
 use flate2::read::{GzDecoder, ZlibDecoder};
+use menagerie_model::znode::Packing;
 
 /// Bytes that are unpacked at most.
 const MOST: u64 = 8 << 20;

@@ -2,11 +2,8 @@
 
 use std::borrow::Cow;
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::ZnodeDeed,
-};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeDeed};
 use serde::{Deserialize, Serialize};
 
 use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, mask_digests, view::readable};

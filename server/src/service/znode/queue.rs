@@ -3,10 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
-    page::{Queue, QueueKind, QueuePlace, ZnodePage},
-    znode::ZnodePath,
+    znode::{
+        ZnodePath,
+        page::{Queue, QueueKind, QueuePlace, ZnodePage},
+    },
 };
 
 use crate::{

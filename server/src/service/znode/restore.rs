@@ -5,14 +5,14 @@
 
 use std::sync::Arc;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::{Credential, CredentialId, Scheme, Scope},
+    audit::AuditAction,
     error::AppError,
-    model::{
-        EnsembleName, Verb,
-        access::{Credential, CredentialId, Scheme, Scope},
-        audit::AuditAction,
-        znode::{Acl, ZnodePath},
-        znode_change::{ZnodeMode, ZnodeObstacle},
+    znode::{
+        Acl, ZnodePath,
+        change::{ZnodeMode, ZnodeObstacle},
     },
 };
 use secrecy::SecretString;

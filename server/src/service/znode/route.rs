@@ -3,10 +3,10 @@
 
 mod tls;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, Rights, Role, Scheme, Scope},
-    release::number,
+    ensemble::release::number,
     znode::ZnodePath,
 };
 use secrecy::SecretString;

@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
-    page::{FindPage, FindQuery, Hit},
+    znode::search::{FindPage, FindQuery, Hit},
 };
 use regex::bytes::{Regex, RegexBuilder};
 use tokio::time::Instant;

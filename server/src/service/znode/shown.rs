@@ -1,6 +1,6 @@
 //! A znode's data for a person: decoded first, where a program's format is known.
 
-use app::model::znode::{DataForm, DataFormat, DataView};
+use menagerie_model::znode::{DataForm, DataFormat, DataView};
 
 use super::{decoded::decoded, opened::opened, view};
 

@@ -1,6 +1,6 @@
 //! Checks writes against the ensemble's `jute.maxbuffer` before they are sent. A server would only close the connection.
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 
 use super::Trouble;
 use crate::{

@@ -1,10 +1,10 @@
-use app::{
+use menagerie_model::{
+    EnsembleName,
+    action::create::{Field, FieldFault},
     error::AppError,
-    model::{
-        EnsembleName,
-        create::{Field, FieldFault},
-        znode::ZnodePath,
-        znode_change::{ZnodeFault, ZnodeObstacle},
+    znode::{
+        ZnodePath,
+        change::{ZnodeFault, ZnodeObstacle},
     },
 };
 

@@ -1,10 +1,9 @@
 //! How much the branches of a tree hold, and how that has changed. A measurement is only compared with one that had the same credentials.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
     access::Role,
-    page::UsagePage,
-    znode::{ZnodePath, usage::Usage},
+    znode::{ZnodePath, usage::Usage, usage_page::UsagePage},
 };
 use tokio::time::timeout;
 

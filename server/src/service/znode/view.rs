@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use app::model::znode::{DataForm, DataView, Packing};
+use menagerie_model::znode::{DataForm, DataView, Packing};
 
 use super::indent;
 

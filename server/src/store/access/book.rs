@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sqlx::types::Uuid;
 
 use super::{binding, role_table};

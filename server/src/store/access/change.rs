@@ -1,6 +1,6 @@
 //! Changes: done and recorded in one transaction, or neither. One at a time, so that two cannot each take the other's last administrator.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{AccessChange, Changed};

@@ -1,6 +1,6 @@
 //! Rules for groups of the company's sign-in, and who came in that way.
 
-use app::model::access::{AccountId, CompanyPerson, GroupRule, GroupRuleId};
+use menagerie_model::access::{AccountId, CompanyPerson, GroupRule, GroupRuleId};
 use sqlx::types::Uuid;
 
 use super::binding;

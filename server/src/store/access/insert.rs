@@ -1,6 +1,6 @@
 //! New rows of access. Constraints decide what is taken.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Scope},
     znode::ZnodePath,

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{AccountId, AccountRow, BindingId, BindingRow},
 };
@@ -69,7 +69,7 @@ impl Store {
     }
 
     /// One binding, and whose it is.
-    pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, app::model::access::Binding)>> {
+    pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, menagerie_model::access::Binding)>> {
         let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
         let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;
         let Some(row) = row else { return Ok(None) };

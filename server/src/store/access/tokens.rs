@@ -1,6 +1,6 @@
 //! Tokens for the access page, and their last use.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     access::{AccountId, TokenId, TokenRow},
 };

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     alert::{Mute, Threshold},
 };

@@ -1,6 +1,6 @@
 //! How many tries there are, and how waits grow. Pure.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 
 /// Wrong passwords for one name before the first wait.
 pub const FREE_TRIES_BY_NAME: i32 = 5;

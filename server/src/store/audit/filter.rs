@@ -1,6 +1,6 @@
 //! What the audit page's URL asks for, as values for the query. A field that means nothing is named and left out, never guessed.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     audit::{AuditAction, AuditQuery, AuditResult},
 };

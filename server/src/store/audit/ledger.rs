@@ -2,7 +2,7 @@
 
 mod insert;
 
-use app::model::{EnsembleName, OperationId, audit::AuditResult};
+use menagerie_model::{EnsembleName, OperationId, audit::AuditResult};
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{
@@ -51,7 +51,7 @@ impl Store {
         .await
     }
 
-    /// Records an attempt that a rule or a guard refused; `kind` is [`app::error::AppError::key`].
+    /// Records an attempt that a rule or a guard refused; `kind` is [`menagerie_model::error::AppError::key`].
     pub async fn record_refused(&self, intent: &AuditIntent, kind: &str) -> Result<i64> {
         self.record_audit(intent, &AuditOutcome::refused(intent.at, kind)).await
     }

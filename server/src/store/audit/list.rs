@@ -1,6 +1,6 @@
 //! Reading the ledger: an intent joined with its outcome is one event. Pages by number, so that a page read twice is the same page.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     access::Scope,
     audit::{AuditAction, AuditEvent, AuditPage, AuditQuery, AuditResult},

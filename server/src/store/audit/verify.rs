@@ -1,6 +1,6 @@
 //! Checking the chain from its first row to its last, a batch at a time. Changes nothing and repairs nothing.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
 use super::chain::{BEFORE_FIRST, Entry, Hash, IntentEntry, OutcomeEntry};

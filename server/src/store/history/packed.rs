@@ -2,13 +2,13 @@
 
 use std::{io::Read, ops::Range};
 
-use app::model::{
-    MyId, Timestamp,
-    series::{Line, Metric, Series},
-};
 use flate2::{
     Compression,
     bufread::{DeflateDecoder, DeflateEncoder},
+};
+use menagerie_model::{
+    MyId, Timestamp,
+    ensemble::series::{Line, Metric, Series},
 };
 use rmp::decode::{read_array_len, read_int};
 

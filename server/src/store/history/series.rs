@@ -2,9 +2,9 @@
 
 use std::fmt::Display;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
-    series::Series,
+    ensemble::series::Series,
     timestamp::{DAY, HOUR, MINUTE},
 };
 use time::OffsetDateTime;

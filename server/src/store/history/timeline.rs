@@ -2,14 +2,16 @@
 
 use std::{collections::HashMap, ops::Range};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
     alert::{AlertEvent, Rule},
-    finding::Finding,
-    past::PastState,
-    status::KubeEvent,
-    timeline::{Entry, Event},
+    ensemble::{
+        finding::Finding,
+        past::PastState,
+        status::KubeEvent,
+        timeline::{Entry, Event},
+    },
 };
 use serde::Deserialize;
 use serde_json::{Value, json};

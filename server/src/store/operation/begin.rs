@@ -1,6 +1,6 @@
 //! Beginning: the operation and its audit row are one transaction. No record, no action.
 
-use app::model::{
+use menagerie_model::{
     OperationId,
     operation::{StepRecord, StepState},
     plan::{Intent, Plan},
@@ -58,7 +58,7 @@ fn id_at(new: &NewOperation) -> Uuid {
 
 /// Every step of a plan, not begun.
 fn waiting(plan: &Plan) -> Vec<StepRecord> {
-    let record = |step: &app::model::plan::Step| StepRecord {
+    let record = |step: &menagerie_model::plan::Step| StepRecord {
         step: step.clone(),
         state: StepState::Waiting,
         started_at: None,

@@ -1,6 +1,6 @@
 //! Ending: the operation's last state and the audit's outcome are one transaction.
 
-use app::model::{OperationId, Timestamp};
+use menagerie_model::{OperationId, Timestamp};
 use sqlx::{
     PgConnection,
     types::{Json, Uuid},
@@ -35,8 +35,8 @@ fn outcome(ending: &Ending, now: Timestamp) -> AuditOutcome {
 }
 
 /// The trouble's kind as a word of the audit.
-fn word(trouble: &app::model::operation::Trouble) -> &'static str {
-    use app::model::operation::Trouble;
+fn word(trouble: &menagerie_model::operation::Trouble) -> &'static str {
+    use menagerie_model::operation::Trouble;
     match trouble {
         Trouble::KubernetesRefused { .. } => "kubernetes_refused",
         Trouble::Conflict { .. } => "conflict",

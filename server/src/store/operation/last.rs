@@ -1,6 +1,6 @@
 //! How an operation went the last time.
 
-use app::model::{EnsembleName, action::ActionKind, plan::LastTime};
+use menagerie_model::{EnsembleName, action::ActionKind, plan::LastTime};
 
 use crate::store::{Result, Store, error::ask, storable};
 

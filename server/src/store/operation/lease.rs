@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use app::model::{Operation, OperationId, Timestamp, operation::Trouble};
+use menagerie_model::{Operation, OperationId, Timestamp, operation::Trouble};
 use sqlx::types::{Json, Uuid};
 
 use super::{Lease, Progress, record};

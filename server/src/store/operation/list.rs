@@ -1,13 +1,14 @@
 //! Operations in lists: those that are open, those of an ensemble, and a page of all.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     access::Scope,
-    operation::{OperationRow, OperationState},
-    page::{OperationQuery, OperationsPage},
-    timeline::{Entry, Event},
+    ensemble::timeline::{Entry, Event},
+    operation::{
+        OperationRow, OperationState,
+        page::{OperationQuery, OperationsPage},
+    },
 };
-
 use sqlx::types::Uuid;
 
 use super::record::ListedRow;

@@ -1,6 +1,6 @@
 //! An operation in full.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
     action::ActionKind,
     operation::{OperationRow, OperationState, OperationWish, StepRecord, Trouble},

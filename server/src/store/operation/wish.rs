@@ -1,6 +1,6 @@
 //! What people ask of an operation that is open; an engine carries it out between two steps.
 
-use app::model::{OperationId, operation::OperationWish};
+use menagerie_model::{OperationId, operation::OperationWish};
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{Wished, lease::uuid};

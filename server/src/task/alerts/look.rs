@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::{access::Scope, alert::Rule, selector::Labels};
+use menagerie_model::{access::Scope, alert::Rule, kubernetes::selector::Labels};
 
 use crate::{
     live::alerts::{Now, Sign, Tracker, of_cluster, of_ensemble},

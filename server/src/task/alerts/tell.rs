@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use app::model::{
+use menagerie_model::{
     access::Scope,
     alert::{Alert, Delivery, Severity},
 };

@@ -1,7 +1,7 @@
 //! That nobody else changes the ensemble meanwhile: another panel has another Postgres, and one cluster under two names has two rows in this one. They
 //! meet at a Lease beside the StatefulSet. Where the panel may not write one, nothing keeps them apart.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, OperationId,
     action::ActionKind,
     operation::{Condition, Trouble},

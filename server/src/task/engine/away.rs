@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     MyId,
     operation::{Condition, Trouble},
     plan::Step,

@@ -1,10 +1,10 @@
 //! Bringing an ensemble of our own layout back to what its members served by: the earlier template and the earlier settings are written back, and the
 //! pods that could not start by the newer ones are replaced. A member that serves is never touched.
 
-use app::model::{
+use menagerie_model::{
+    action::setting::{SettingChange, SettingsObject},
     operation::{Condition, Trouble},
     plan::PlannedPod,
-    setting::{SettingChange, SettingsObject},
 };
 
 use super::{conditions::check, guard, halt::Halt, look::Look, run::Run, scale::stateful_set, settings};
@@ -79,6 +79,6 @@ pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Resu
 
 /// The planned pod itself came up after all.
 fn serves(look: &Look, planned: &PlannedPod) -> bool {
-    let is_it = |member: &&app::model::Member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid);
+    let is_it = |member: &&menagerie_model::Member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid);
     look.status.members.iter().find(is_it).is_some_and(|member| member.state.serves())
 }

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use app::model::operation::{Condition, Trouble};
+use menagerie_model::operation::{Condition, Trouble};
 use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run};

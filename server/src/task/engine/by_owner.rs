@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     Member, MyId,
-    driver::{DriverKind, OwnerSize},
+    ensemble::driver::{DriverKind, OwnerSize},
     operation::{Check, Condition, Trouble},
 };
 use tokio::time::Instant;

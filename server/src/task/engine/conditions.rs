@@ -1,8 +1,8 @@
 //! What a step waits for, as pure judgements of one look, each with its figures. A condition that nobody can judge is not met.
 
-use app::model::{
+use menagerie_model::{
     Member, MyId, Timestamp, Zxid,
-    member::{MemberState, Mntr, PodFacts},
+    ensemble::member::{MemberState, Mntr, PodFacts},
     operation::{Check, Condition},
 };
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use app::model::{
-    driver::DriverKind,
+use menagerie_model::{
+    ensemble::driver::DriverKind,
     operation::{Check, Condition, Trouble},
     plan::Intent,
 };

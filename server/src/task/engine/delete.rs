@@ -1,9 +1,9 @@
 //! Ending an ensemble. It is no longer in memory once its object is gone, so what is waited for is asked of Kubernetes and not of a look; every
 //! step begins with what is there, so that a panel that was killed in the middle goes on where it was.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
-    manifest::ObjectRef,
+    kubernetes::manifest::ObjectRef,
     operation::{Check, Condition, Trouble},
     plan::{PlannedStep, Step},
 };

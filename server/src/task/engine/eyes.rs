@@ -19,7 +19,7 @@ impl Eyes {
 
     /// Whether every member that is counted on has said so since then.
     pub fn are_fresh(&mut self, run: &Run<'_>, look: &Look) -> bool {
-        let pod = |member: &app::model::Member| {
+        let pod = |member: &menagerie_model::Member| {
             let facts = member.facts.as_ref();
             (member.pod.clone(), facts.map(|facts| facts.uid.clone()), facts.is_some_and(|facts| facts.terminating))
         };

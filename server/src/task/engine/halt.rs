@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use app::model::operation::Trouble;
+use menagerie_model::operation::Trouble;
 
 use crate::cluster::WriteError;
 

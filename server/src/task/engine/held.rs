@@ -1,10 +1,10 @@
 //! That nobody holds less after a pod was replaced than before. What is held is noted in the record before the first pod goes, so that the next
 //! engine has it, too; from then on every look compares. A leader never goes back: a lower zxid means that writes are gone.
 
-use app::model::{
+use menagerie_model::{
     Member, MyId, Zxid,
     action::ActionKind,
-    member::Srvr,
+    ensemble::member::Srvr,
     operation::{Check, Condition, Held, OperationState, Trouble},
 };
 use tracing::warn;

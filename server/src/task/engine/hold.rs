@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::OperationId;
+use menagerie_model::OperationId;
 use tokio::time::{Instant, sleep};
 use tracing::warn;
 

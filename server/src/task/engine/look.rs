@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
-use app::model::{
+use menagerie_model::{
     EnsembleStatus, Member, MyId, Timestamp,
-    finding::Finding,
-    member::{Mntr, PodFacts, Srvr},
+    ensemble::{
+        finding::Finding,
+        member::{Mntr, PodFacts, Srvr},
+    },
 };
 
 use crate::{observed::ObservedEnsemble, service::Services};
@@ -19,7 +21,7 @@ pub(super) struct Look {
 
 impl Look {
     /// What is known now; `None` where there is no such ensemble in memory.
-    pub fn take(services: &Services, name: &app::model::EnsembleName) -> Option<Self> {
+    pub fn take(services: &Services, name: &menagerie_model::EnsembleName) -> Option<Self> {
         let row = services.present.board.find(name)?;
         let observed = services.present.observed(name)?;
         Some(Self { status: row.status, observed, at: services.clock.now() })

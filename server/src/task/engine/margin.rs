@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     Member, MemberState, MyId,
-    member::PodFacts,
+    ensemble::member::PodFacts,
     operation::Trouble,
-    plan::{self, GuardFact, Intent, Step},
+    plan,
+    plan::{GuardFact, Intent, Step},
 };
 use tokio::time::Instant;
 

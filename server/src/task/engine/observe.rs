@@ -1,7 +1,7 @@
 //! How long the ensemble was without a leader while the operation ran, and how often it changed its leader: measured by the probes, added to
 //! what an engine before this one had measured.
 
-use app::model::{EnsembleName, Operation, Timestamp};
+use menagerie_model::{EnsembleName, Operation, Timestamp};
 
 use crate::{clock::Clock, live::Present, store::Progress};
 

@@ -5,12 +5,11 @@
 mod own;
 mod rollout;
 
-use app::model::{
+use menagerie_model::{
+    action::pod_template::{PodChange, PodHome, PodObject, PodValues},
     operation::{Condition, Trouble},
     plan::Intent,
-    pod_template::{PodChange, PodHome, PodObject, PodValues},
 };
-
 pub(super) use own::{has_all_already, left_alone, read_the_new_one};
 pub(super) use rollout::await_pods;
 
@@ -95,7 +94,7 @@ fn changes(run: &Run<'_>) -> Vec<PodChange> {
 /// Where the template stands that this operation changes, if the panel itself restarts the members for it.
 fn own_object(run: &Run<'_>) -> Option<PodObject> {
     let written = run.plan.steps.iter().find_map(|planned| match &planned.step {
-        app::model::plan::Step::WritePodTemplate { object } => Some(object.clone()),
+        menagerie_model::plan::Step::WritePodTemplate { object } => Some(object.clone()),
         _ => None,
     });
     written.filter(|object| object.home == PodHome::StatefulSet)

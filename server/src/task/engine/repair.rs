@@ -2,7 +2,7 @@
 //! StatefulSet has to name that image again, which it does within one of the operator's passes. Replacing the pod that cannot start is a step of its
 //! own (`restart`).
 
-use app::model::operation::{Condition, Trouble};
+use menagerie_model::operation::{Condition, Trouble};
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 use crate::cluster::{ImagePlace, WriteError};

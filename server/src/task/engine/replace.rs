@@ -1,9 +1,9 @@
 //! Replacing a member that is lost: what is left of it is taken away, its claim first, so that the new pod cannot have it, and then its pod. The new,
 //! empty member is filled by the others, and has to show what a restarted one shows.
 
-use app::model::{
+use menagerie_model::{
     Member, MyId, Zxid,
-    driver::{DriverKind, Layout},
+    ensemble::driver::{DriverKind, Layout},
     operation::{Condition, Trouble},
     plan::LostMember,
 };

@@ -1,9 +1,9 @@
 //! Restarting one member: its pod is deleted once, by uid, and the six conditions (`conditions`) are waited for, and that it holds no less than before. The member that
 //! leads when its turn comes goes last, whoever led when the plan was made.
 
-use app::model::{
+use menagerie_model::{
     MyId, Zxid,
-    member::PodFacts,
+    ensemble::member::PodFacts,
     operation,
     plan::{Intent, Step},
 };

@@ -1,7 +1,7 @@
 //! Watching an operator replace the pods by those of another image: by the pods and by what their servers answer, and never by its own status,
 //! which lags and lists pods as ready that do not run. Nothing is written here.
 
-use app::model::{
+use menagerie_model::{
     Member,
     operation::{Check, Condition, Trouble},
     plan::Intent,

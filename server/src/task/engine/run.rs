@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
     operation::{Condition, OperationWish, StepState, Trouble},
     plan::{Plan, Step},

@@ -3,11 +3,13 @@
 
 mod volume;
 
-use app::model::{
+use menagerie_model::{
     MyId,
     operation::{Check, Condition, Trouble},
-    plan::{self, Intent},
+    plan,
+    plan::Intent,
 };
+pub(super) use volume::delete_volume;
 
 use super::{
     conditions::{self, check},
@@ -19,8 +21,6 @@ use super::{
     run::Run,
     votes,
 };
-
-pub(super) use volume::delete_volume;
 
 /// Times that a write of `spec.replicas` may meet a change of the object that is not one of its spec: status is written often while pods
 /// come and go.

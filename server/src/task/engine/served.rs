@@ -1,7 +1,7 @@
 //! Noting by what members serve: a way back has to know it once they do no more. Where it cannot be noted it is known for as long as some member
 //! serves, and no step fails for it.
 
-use app::model::{manifest::ObjectRef, setting::SettingChange};
+use menagerie_model::{action::setting::SettingChange, kubernetes::manifest::ObjectRef};
 
 use super::{halt::Halt, run::Run};
 use crate::cluster::WriteError;

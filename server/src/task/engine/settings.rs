@@ -1,12 +1,12 @@
 //! Writing settings: once, and only over the values that were there when it was planned; then the ConfigMap that members read is waited for,
 //! which an operator writes by itself. Restarting the members is a step of its own.
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
+    action::setting::{SettingChange, SettingsHome, SettingsObject, Values},
+    ensemble::owner_trouble::{OwnerTrouble, UnheededChange},
     operation::{Check, Condition, Trouble},
-    owner_trouble::{OwnerTrouble, UnheededChange},
     plan::Intent,
-    setting::{SettingChange, SettingsHome, SettingsObject, Values},
 };
 
 use super::{

@@ -1,6 +1,6 @@
 //! Recording how the work on an operation stopped. What was done is never called failed because it could not be recorded at once.
 
-use app::model::operation::{OperationState, StepState};
+use menagerie_model::operation::{OperationState, StepState};
 use tokio::time::sleep;
 use tracing::warn;
 

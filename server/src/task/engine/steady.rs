@@ -1,6 +1,6 @@
 //! How long "steady" is. A member that was cut off calls itself a follower, and its leader counts it, until `syncLimit` ticks are over.
 
-use app::model::setting::{SettingKey, SettingsObject, Values};
+use menagerie_model::action::setting::{SettingKey, SettingsObject, Values};
 
 use super::run::Run;
 

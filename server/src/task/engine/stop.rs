@@ -1,8 +1,8 @@
 //! Stopping an ensemble and starting it again by one order. It is written once, and only over what was planned on; then the pods are waited for,
 //! and, of a stop, every claim is looked after. That the members serve again is a step of its own (`create`).
 
-use app::model::{
-    member::Volume,
+use menagerie_model::{
+    ensemble::member::Volume,
     operation::{Check, Condition, Trouble},
 };
 

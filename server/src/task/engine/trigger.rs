@@ -2,10 +2,10 @@
 //! Where nobody acts, what was written is removed again and the step fails. Then the pods and the members are watched, and no operator's own
 //! status, which says nothing of a restart.
 
-use app::model::{
+use menagerie_model::{
     Member, Timestamp,
+    ensemble::owner_trouble::OwnerTrouble,
     operation::{Check, Condition, Trouble},
-    owner_trouble::OwnerTrouble,
     plan::{PlannedPod, RestartTrigger},
 };
 

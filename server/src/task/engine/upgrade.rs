@@ -1,9 +1,9 @@
 //! Changing ZooKeeper's version: the image is written once, and what the new pods say of it. In our own layout each member is restarted by a step
 //! of its own (`restart`); where pravega's operator replaces the pods, they are watched (`rollout`).
 
-use app::model::{
+use menagerie_model::{
     Member,
-    member::PodFacts,
+    ensemble::member::PodFacts,
     operation::{Check, Condition, Trouble},
     plan::Intent,
 };

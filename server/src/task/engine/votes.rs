@@ -4,7 +4,7 @@
 
 mod signed;
 
-use app::model::{
+use menagerie_model::{
     MyId,
     operation::{Check, Condition, StepRecord, Trouble},
 };
@@ -133,7 +133,7 @@ async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
 /// The members' own answers follow the new configuration: its voters, one leader, all synced.
 async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt> {
     run.until(0, |look: &Look| {
-        let votes = |myid: &MyId| look.member(*myid).is_some_and(app::model::Member::votes);
+        let votes = |myid: &MyId| look.member(*myid).is_some_and(menagerie_model::Member::votes);
         let agrees = wish.myids.iter().all(|myid| votes(myid) == wish.to_vote);
         let view = look.status.members.iter().filter(|member| member.votes()).map(|member| member.myid.to_string());
         vec![

@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
+    ensemble::owner_trouble::OwnerTrouble,
     operation::{Check, Condition, Trouble},
-    owner_trouble::OwnerTrouble,
 };
 use tokio::time::{Instant, sleep};
 

@@ -1,6 +1,6 @@
 //! What waits to be written. Writing it twice does no harm, so it stays until Postgres has answered.
 
-use app::model::{EnsembleName, series::Series};
+use menagerie_model::{EnsembleName, ensemble::series::Series};
 
 use crate::store::{self, PackedSeries, Store, TimelineRow};
 

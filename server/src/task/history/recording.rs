@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use app::model::{EnsembleName, Timestamp, past::PastState};
+use menagerie_model::{EnsembleName, Timestamp, ensemble::past::PastState};
 
 use super::outbox::Outbox;
 use crate::{

@@ -7,7 +7,7 @@ use std::{
     task::{Context, Poll, ready},
 };
 
-use app::model::polling::Traffic;
+use menagerie_model::ensemble::polling::Traffic;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
 /// Requests, connections and bytes.

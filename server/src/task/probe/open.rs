@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::EnsembleName;
 use futures::{FutureExt, future::BoxFuture};
+use menagerie_model::EnsembleName;
 use rustls::ClientConfig;
 
 use crate::{

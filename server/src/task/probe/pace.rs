@@ -1,6 +1,6 @@
 //! When members are asked more often than usual.
 
-use app::model::{EnsembleStatus, Health, Timestamp};
+use menagerie_model::{EnsembleStatus, Health, Timestamp};
 
 /// How long trouble counts as news, in milliseconds. What is broken for longer is asked at the usual pace again.
 const NEWS_MS: i64 = 120_000;

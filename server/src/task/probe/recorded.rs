@@ -1,12 +1,12 @@
 //! What answers of real members lead to, read as the product reads them and folded as it folds them.
 
-use app::{
-    model::{
-        EnsembleStatus, Health,
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    EnsembleStatus, Health,
+    ensemble::{
         finding::{Finding, SkippedBy},
         member::Source,
     },
-    words::ENGLISH,
 };
 
 use crate::{

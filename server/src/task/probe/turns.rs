@@ -9,13 +9,13 @@ use std::{
     time::Duration,
 };
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
+use slack::Slack;
 use tokio::time::Instant;
+use turn::{Turn, askable};
 
 use super::visit::{Report, Visit};
 use crate::{config::ProbeConfig, observed::ObservedEnsemble};
-use slack::Slack;
-use turn::{Turn, askable};
 
 /// The turns of all members.
 pub struct Turns {

@@ -7,7 +7,7 @@ mod srvr;
 
 use std::time::Duration;
 
-use app::model::EnsembleName;
+use menagerie_model::EnsembleName;
 use tokio::time::{Instant, timeout};
 
 use super::{

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{
+use menagerie_model::{
     MyId, Zxid,
-    member::{Mntr, Srvr},
+    ensemble::member::{Mntr, Srvr},
 };
 use serde::{Deserialize, de::DeserializeOwned};
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use app::model::Timestamp;
 use http_body_util::{BodyExt, Empty, Limited};
 use hyper::{Request, body::Bytes, client::conn::http1, header};
 use hyper_util::rt::TokioIo;
+use menagerie_model::Timestamp;
 use time::OffsetDateTime;
 use tokio::time::timeout;
 

@@ -2,9 +2,9 @@
 
 use std::{borrow::Cow, sync::LazyLock};
 
-use app::model::{
+use menagerie_model::{
     MyId,
-    log::{LogEntry, LogLevel},
+    ensemble::log::{LogEntry, LogLevel},
 };
 use regex::Regex;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
@@ -107,7 +107,7 @@ fn is_exception(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use app::model::{ServerFault, log::KnownLine};
+    use menagerie_model::{ServerFault, ensemble::log::KnownLine};
     use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;

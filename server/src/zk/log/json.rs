@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use app::model::log::LogLevel;
+use menagerie_model::ensemble::log::LogLevel;
 use serde_json::Value;
 
 const LEVELS: [&str; 6] = ["/level", "/severity", "/log.level", "/log/level", "/loglevel", "/priority"];

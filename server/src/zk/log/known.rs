@@ -1,6 +1,6 @@
 //! Lines whose meaning is known.
 
-use app::model::log::KnownLine;
+use menagerie_model::ensemble::log::KnownLine;
 
 const LINES: [(&str, KnownLine); 8] = [
     ("Too many connections from ", KnownLine::TooManyConnections),

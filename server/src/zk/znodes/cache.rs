@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use app::model::{EnsembleName, Zxid, znode::ZnodePath};
+use menagerie_model::{EnsembleName, Zxid, znode::ZnodePath};
 use moka::future::Cache;
 
 use super::{ReadError, Session, Stat};

@@ -1,6 +1,6 @@
 //! The client library's values as the model's.
 
-use app::model::{
+use menagerie_model::{
     Timestamp, Zxid,
     znode::{Acl, Stat},
 };

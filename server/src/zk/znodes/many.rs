@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use app::model::znode::{Stat, ZnodePath};
 use futures::{
     FutureExt, TryFutureExt,
     future::{OptionFuture, join_all, ready, try_join_all},
 };
+use menagerie_model::znode::{Stat, ZnodePath};
 use tokio::time::timeout;
 use zookeeper_client::{Error, MultiReadResult};
 

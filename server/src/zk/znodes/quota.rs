@@ -1,8 +1,8 @@
 //! Quotas as ZooKeeper keeps them: below `/zookeeper/quota`, at the path of the znode, stand a record of its limits and one of what is used.
 
-use app::model::{
-    znode::ZnodePath,
-    znode_change::{Quota, QuotaLimit, QuotaLimits},
+use menagerie_model::znode::{
+    ZnodePath,
+    change::{Quota, QuotaLimit, QuotaLimits},
 };
 
 use super::{ReadError, Told};

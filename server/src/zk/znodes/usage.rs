@@ -6,7 +6,7 @@ mod tally;
 
 use std::time::Duration;
 
-use app::model::{
+use menagerie_model::{
     Timestamp,
     znode::{ZnodePath, usage::Usage},
 };

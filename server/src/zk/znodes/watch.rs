@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{Zxid, live::Moved, znode::ZnodePath};
 use futures::{
     FutureExt,
     future::{BoxFuture, join_all},
 };
+use menagerie_model::{Zxid, live::Moved, znode::ZnodePath};
 use tokio::task::unconstrained;
 use zookeeper_client::SessionId;
 

@@ -5,10 +5,9 @@ mod made;
 
 use std::{iter::once, sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     Zxid,
-    znode::{Acl, ZnodePath},
-    znode_change::ZnodeMode,
+    znode::{Acl, ZnodePath, change::ZnodeMode},
 };
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;

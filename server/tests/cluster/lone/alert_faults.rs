@@ -2,11 +2,9 @@
 
 use std::time::Instant;
 
-use app::{
-    model::{alert::Rule, timeline::TimelineQuery},
-    words::ENGLISH,
-};
 use kube::api::DeleteParams;
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{alert::Rule, ensemble::timeline::TimelineQuery};
 use server::{
     clock::Clock,
     config::{AlertsConfig, ReceiverKind},

@@ -3,19 +3,23 @@
 
 use std::time::{Duration, Instant};
 
-use app::model::{
-    Operation,
-    finding::Finding,
-    operation::{Condition, Trouble},
-    owner_trouble::{OwnerTrouble, UnheededChange},
-    plan::{Intent, RestartBy},
-    pod_template::PodKey,
-    setting::{ConfigureForm, SettingKey, TypedSetting},
-};
 use k8s_openapi::api::{apps::v1::Deployment, core::v1::Pod};
 use kube::{
     Api,
     api::{ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    Operation,
+    action::{
+        pod_template::PodKey,
+        setting::{ConfigureForm, SettingKey, TypedSetting},
+    },
+    ensemble::{
+        finding::Finding,
+        owner_trouble::{OwnerTrouble, UnheededChange},
+    },
+    operation::{Condition, Trouble},
+    plan::{Intent, RestartBy},
 };
 use serde_json::json;
 use server::service::Services;

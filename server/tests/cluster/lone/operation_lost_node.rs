@@ -1,13 +1,13 @@
 //! A node that is gone for good, with a member on it. Its pod ends for nobody: the node says no more that it has.
 
-use app::model::{
-    MemberState,
-    plan::{Intent, Step},
-};
 use k8s_openapi::api::core::v1::Node;
 use kube::{
     Api,
     api::{DeleteParams, Patch, PatchParams, PostParams},
+};
+use menagerie_model::{
+    MemberState,
+    plan::{Intent, Step},
 };
 use serde_json::json;
 

@@ -1,13 +1,6 @@
 //! Ending ensembles: what this panel made goes whole, what others made only as far as it is the ensemble, and volumes only where that was
 //! asked for. A finalizer that nobody takes off is named.
 
-use app::model::{
-    EnsembleName,
-    audit::{AuditAction, AuditQuery, AuditResult},
-    create::{CreateFault, Field, FieldFault},
-    operation::{OperationState, Trouble},
-    plan::{GuardFact, GuardOutcome, Intent},
-};
 use k8s_openapi::api::{
     core::v1::{ConfigMap, Secret, Service},
     policy::v1::PodDisruptionBudget,
@@ -15,6 +8,13 @@ use k8s_openapi::api::{
 use kube::{
     Api,
     api::{ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    EnsembleName,
+    action::create::{CreateFault, Field, FieldFault},
+    audit::{AuditAction, AuditQuery, AuditResult},
+    operation::{OperationState, Trouble},
+    plan::{GuardFact, GuardOutcome, Intent},
 };
 use reqwest::StatusCode;
 use serde_json::json;
@@ -120,7 +120,7 @@ async fn a_page_deletes_only_by_the_name_typed() {
     panel.sign_in().await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
-    let address = app::routes::delete(&name, false).to_string();
+    let address = menagerie_routes::delete(&name, false).to_string();
     let plan = planned(services, &name, &Intent::Delete { volumes: false }).await;
     let typed = async |typed: &str| {
         let form = [("typed", typed), ("reason", "CHG-7"), ("fingerprint", &plan.fingerprint), ("volumes", "")];
@@ -144,5 +144,5 @@ async fn a_page_deletes_only_by_the_name_typed() {
     until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
     let gone = |name: &EnsembleName| services.present.board.find(name).is_none();
     until("it is gone from the fleet", 10, async || gone(&name)).await;
-    assert_eq!(panel.get(&app::routes::ensemble(&name).to_string()).await.status(), StatusCode::NOT_FOUND);
+    assert_eq!(panel.get(&menagerie_routes::ensemble(&name).to_string()).await.status(), StatusCode::NOT_FOUND);
 }

@@ -1,7 +1,7 @@
 //! An ensemble of our own making: created, grown to five and shrunk again, while a client writes all the time.
 
-use app::model::{EnsembleName, operation::Operation, plan::Intent};
 use kube::api::ListParams;
+use menagerie_model::{EnsembleName, operation::Operation, plan::Intent};
 use server::service::Services;
 
 use crate::support::{

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use app::model::access::Verb;
+use menagerie_model::access::Verb;
 use serde_json::{Value, json};
 
 use super::{Needs, REST};

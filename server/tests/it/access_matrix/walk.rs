@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use app::model::{
+use leptos::server_fn::axum::server_fn_paths;
+use menagerie_model::{
     EnsembleName, OperationId,
     access::{Role, Verb},
     plan::Intent,
 };
-use leptos::server_fn::axum::server_fn_paths;
 use reqwest::Response;
 use server::http::ui::addresses;
 

@@ -1,8 +1,8 @@
 //! A new ensemble gets nothing of a deleted one of its name.
 
-use app::model::findings::AcceptForm;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::{DeleteParams, ObjectMeta, PostParams};
+use menagerie_model::fleet::findings::AcceptForm;
 use reqwest::Client;
 
 use super::*;

@@ -1,7 +1,7 @@
 //! Sizes that are kept in two places: a pod's resources beside its template, and the number of members in the operator's record.
 
-use app::model::plan::{Guard, GuardFact, Intent};
 use kube::api::{Patch, PatchParams};
+use menagerie_model::plan::{Guard, GuardFact, Intent};
 use serde_json::json;
 use server::zk::reconfig::SuperUser;
 

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use app::model::alert::Severity;
+use menagerie_model::alert::Severity;
 use serde_json::json;
 use server::config::{ReceiverConfig, ReceiverKind};
 use tokio::{process::Command, time::sleep};
 
-use crate::support::alerts::{calm, items, limit, replica};
 use crate::support::{
+    alerts::{calm, items, limit, replica},
     operations::until,
     panel::known,
     people::program,

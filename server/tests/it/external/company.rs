@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use app::model::access::{AccountId, CompanyQuery, GroupRuleForm, PeopleQuery};
+use menagerie_model::access::{AccountId, CompanyQuery, GroupRuleForm, PeopleQuery};
 use server::{
     clock::Clock,
     company::Company,
@@ -83,7 +83,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
 async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_is_somebody_elses() {
     let (panel, _provider, _database) = panel_with(600).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
-    let local = app::model::access::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
+    let local = menagerie_model::access::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
     services.add_account(&admin, &local).await.unwrap();
     let (mei, other) = (Browser::new(&panel.url), Browser::new(&panel.url));
     let back = mei.way_back("/").await;

@@ -2,12 +2,10 @@
 
 use std::fmt::Write;
 
-use app::model::{
+use menagerie_model::{
     Health,
     alert::Rule,
-    finding::Finding,
-    series::Metric,
-    timeline::TimelineQuery,
+    ensemble::{finding::Finding, series::Metric, timeline::TimelineQuery},
     timestamp::{DAY, MINUTE},
 };
 use server::{clock::Clock, config::PrometheusConfig};

@@ -1,6 +1,6 @@
 //! Sign-in with a real Keycloak, configured as docs/install.md describes it.
 
-use app::model::access::{CompanyQuery, GroupRuleForm};
+use menagerie_model::access::{CompanyQuery, GroupRuleForm};
 use serde_json::json;
 use server::config::Config;
 

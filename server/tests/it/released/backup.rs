@@ -2,12 +2,12 @@
 
 use std::{fs, io::Read};
 
-use app::model::{
+use base64::{Engine, engine::general_purpose::STANDARD};
+use flate2::read::GzDecoder;
+use menagerie_model::{
     EnsembleName,
     backup::{Backup, BackupState},
 };
-use base64::{Engine, engine::general_purpose::STANDARD};
-use flate2::read::GzDecoder;
 use serde_json::Value;
 use server::{clock::Clock, config::BackupConfig, store::Claim};
 use zookeeper_client::{Acl, AuthId, Permission};

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, process::Command};
 
-use app::model::timestamp::{DAY, HOUR};
+use menagerie_model::timestamp::{DAY, HOUR};
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
 use server::clock::Clock;

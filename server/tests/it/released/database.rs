@@ -2,14 +2,13 @@
 
 use std::{collections::BTreeMap, fs::File};
 
-use app::model::{
+use flate2::read::GzDecoder;
+use menagerie_model::{
     EnsembleName, Timestamp,
-    series::Series,
-    timeline::TimelineQuery,
+    ensemble::{series::Series, timeline::TimelineQuery},
     timestamp::HOUR,
     znode::{ZnodePath, usage::Usage},
 };
-use flate2::read::GzDecoder;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use server::{clock::Clock, config::BackupConfig, maintain::verify_audit, store::Incarnation, zk::znodes::Write};

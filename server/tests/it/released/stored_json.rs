@@ -5,18 +5,20 @@ use std::{
     fs,
 };
 
-use app::model::{
+use menagerie_model::{
     Role, Verb,
     access::{AccountKind, Scheme},
     action::ActionKind,
     alert::{Alert, Delivery, Mute, Threshold},
     audit::{AuditAction, AuditResult},
     backup::BackupState,
+    ensemble::{
+        past::PastState,
+        series::{Metric, ROLES},
+        timeline::Event,
+    },
     operation::{OperationState, OperationWish, StepRecord, Trouble},
-    past::PastState,
     plan::Plan,
-    series::{Metric, ROLES},
-    timeline::Event,
     znode::usage::Usage,
 };
 use serde::{Serialize, de::DeserializeOwned};

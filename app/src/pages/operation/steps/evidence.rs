@@ -1,11 +1,11 @@
 //! The evidence of a step: each condition with its newest figures, or all of them in one line once it is done.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_model::operation::{Check, StepRecord, StepState};
 
 use crate::{
-    model::operation::{Check, StepRecord, StepState},
+    i18n::words,
     ui::{Icon, IconName, Mark, Shape},
-    words::words,
 };
 
 /// What a done step rested on: its figures in one line, and each condition behind them.

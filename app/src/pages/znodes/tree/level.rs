@@ -1,17 +1,18 @@
 //! One znode in the tree, and the line that pages through a long level.
 
 use leptos::prelude::*;
+use menagerie_i18n::number::thousands;
+use menagerie_model::{
+    EnsembleName,
+    live::Moved,
+    znode::{CHILDREN_PAGE, ChildrenPage, ZnodePath, ZnodeQuery, visible},
+};
+use menagerie_routes as routes;
 
 use crate::{
-    model::{
-        EnsembleName,
-        live::Moved,
-        znode::{CHILDREN_PAGE, ChildrenPage, ZnodePath, ZnodeQuery, visible},
-    },
+    i18n::words,
     parts::Watched,
-    routes,
     ui::{Icon, IconName, drawn},
-    words::{number::thousands, words},
 };
 
 /// Characters at the end of a long name that are never cut: sequence numbers stand there.

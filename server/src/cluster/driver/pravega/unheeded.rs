@@ -1,6 +1,6 @@
 //! What a `ZookeeperCluster` declares and its operator does not do: because it does not run, or never does so.
 
-use app::model::owner_trouble::{OwnerTrouble, UnheededChange};
+use menagerie_model::ensemble::owner_trouble::{OwnerTrouble, UnheededChange};
 use serde_json::Value;
 
 use super::super::{

@@ -3,16 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{
-    node::PodAsks,
-    pod_template::{AntiAffinity, Toleration, TolerationEffect},
-};
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
         core::v1::{PodAffinityTerm, PodSpec, Toleration as Whole},
     },
     apimachinery::pkg::apis::meta::v1::LabelSelector,
+};
+use menagerie_model::{
+    action::pod_template::{AntiAffinity, Toleration, TolerationEffect},
+    kubernetes::node::PodAsks,
 };
 
 use super::Container;

@@ -1,7 +1,7 @@
 //! Where servers write when nobody has asked them yet: what an image's start script makes of its variables, and what operators write into their
 //! settings. Where somebody's own settings may say otherwise, nothing is said.
 
-use app::model::{driver::DriverKind, image::split};
+use menagerie_model::{ensemble::driver::DriverKind, kubernetes::image::split};
 
 use super::{Container, layout::variable};
 use crate::observed::Directories;

@@ -1,7 +1,10 @@
 //! How the members' start-up configuration is laid out: whether this panel wrote it, and what its variables tell. Reads, never writes.
 
-use app::model::{MyId, driver::Layout, member::PeerType};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use menagerie_model::{
+    MyId,
+    ensemble::{driver::Layout, member::PeerType},
+};
 
 use super::Container;
 use crate::cluster::mark;

@@ -3,15 +3,17 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use app::model::{
-    Timestamp,
-    driver::{DriverKind, Layout},
-    member::{SpareVolume, Volume},
-    storage::Place,
-};
 use k8s_openapi::api::{
     apps::v1::StatefulSetSpec,
     core::v1::{PersistentVolumeClaim, Service},
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::{SpareVolume, Volume},
+        storage::Place,
+    },
 };
 
 use super::{Container, GatheredSet, layout, replicas, stopped, storage};

@@ -1,6 +1,6 @@
 //! The list of servers in a variable, as the official image, Bitnami's and Confluent's take it.
 
-use app::model::MyId;
+use menagerie_model::MyId;
 
 use super::{Container, layout::variable};
 

@@ -1,7 +1,10 @@
 //! How servers are started, as far as objects say: their heap, and what is open to everybody. Where something that is not seen may say otherwise, nothing
 //! is said.
 
-use app::model::{driver::DriverKind, finding::SkippedBy, quantity::Quantity};
+use menagerie_model::{
+    ensemble::{driver::DriverKind, finding::SkippedBy},
+    kubernetes::quantity::Quantity,
+};
 
 use super::{Container, GatheredSet, directories, layout::variable, secure_port, server, server_list, tls_candidates};
 use crate::{

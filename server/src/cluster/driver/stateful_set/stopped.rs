@@ -1,7 +1,7 @@
 //! What a StatefulSet that wants no members keeps for their return: this panel's note, else the volumes that are there.
 
-use app::model::{Timestamp, stopped::Stopped};
 use k8s_openapi::api::apps::v1::StatefulSetSpec;
+use menagerie_model::{Timestamp, ensemble::stopped::Stopped};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 use super::{GatheredSet, members, replicas};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use app::model::{driver::DriverKind, storage::Place};
 use k8s_openapi::api::{apps::v1::StatefulSetSpec, core::v1::PersistentVolumeClaim};
+use menagerie_model::ensemble::{driver::DriverKind, storage::Place};
 
 use super::{Container, GatheredSet, directories};
 use crate::{

@@ -1,7 +1,10 @@
 //! Ensembles that operators run, on the objects that the real operators wrote (pravega v0.2.15, OpenSaola v1.2.0): what is shown, where the
 //! size stands, and each stuck state by its own picture.
 
-use app::model::{driver::RolloutHold, finding::SkippedBy, owner_trouble::UnheededChange, pod_template::PodKey};
+use menagerie_model::{
+    action::pod_template::PodKey,
+    ensemble::{driver::RolloutHold, finding::SkippedBy, owner_trouble::UnheededChange},
+};
 use serde_json::{Value, json};
 
 use super::*;

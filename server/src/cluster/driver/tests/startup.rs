@@ -1,6 +1,6 @@
 //! How servers are started: what variables, operators and images say of the heap and of what is open to everybody, and where nothing can be said.
 
-use app::model::finding::SkippedBy;
+use menagerie_model::ensemble::finding::SkippedBy;
 use serde_json::{Value, json};
 
 use super::*;

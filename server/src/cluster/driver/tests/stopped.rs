@@ -1,6 +1,6 @@
 //! What is read of an ensemble whose StatefulSet wants nobody.
 
-use app::model::stopped::Stopped;
+use menagerie_model::ensemble::stopped::Stopped;
 use serde_json::json;
 
 use super::*;

@@ -1,7 +1,7 @@
 //! Where data and log lie, over the shapes that people run.
 
-use app::model::storage::{Place, Storage};
 use k8s_openapi::{api::core::v1::PersistentVolumeClaim, apimachinery::pkg::apis::meta::v1::Time, jiff};
+use menagerie_model::ensemble::storage::{Place, Storage};
 use serde_json::{Value, json};
 
 use super::*;

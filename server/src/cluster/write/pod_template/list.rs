@@ -1,6 +1,6 @@
 //! Lists of a pod template, which are written whole: tolerations, the terms of an anti-affinity, variables.
 
-use app::model::pod_template::{AntiAffinity, PodHome, PodObject, Toleration};
+use menagerie_model::action::pod_template::{AntiAffinity, PodHome, PodObject, Toleration};
 use serde_json::{Map, Value, json};
 
 use super::{patch::root, read::heap};

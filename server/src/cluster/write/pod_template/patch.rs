@@ -1,6 +1,6 @@
 //! The patch that changes the named fields and nothing else, as each way of running ensembles wants it.
 
-use app::model::{
+use menagerie_model::action::{
     create::platform::cpu_limit,
     pod_template::{PodChange, PodHome, PodKey, PodObject},
 };

@@ -1,7 +1,9 @@
 //! Values from objects: each way of keeping a pod template is laid out as Kubernetes has it first, so that one reading serves them all, and pods.
 
-use app::model::pod_template::{AntiAffinity, PodHome, PodKey, PodObject, PodValues, Toleration, TolerationEffect, is_reserved};
 use k8s_openapi::api::apps::v1::StatefulSet;
+use menagerie_model::action::pod_template::{
+    AntiAffinity, PodHome, PodKey, PodObject, PodValues, Toleration, TolerationEffect, is_reserved,
+};
 use serde_json::{Value, json};
 
 use crate::cluster::{custom::HEAP, flags::OUR_HEAP};

@@ -1,4 +1,4 @@
-use app::model::pod_template::{PodForm, TypedPod};
+use menagerie_model::action::pod_template::{PodForm, TypedPod};
 use serde_json::json;
 
 use super::*;

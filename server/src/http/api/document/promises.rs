@@ -2,17 +2,14 @@
 
 mod packages;
 
-use app::{
+use menagerie_model::{
+    EnsembleName, OperationId, Permission,
+    access::{TlsFault, Verb},
+    action::create::{Field, FieldFault},
+    backup::BackupObstacle,
     error::AppError,
-    model::{
-        EnsembleName, OperationId, Permission,
-        access::{TlsFault, Verb},
-        backup::BackupObstacle,
-        create::{Field, FieldFault},
-        plan::GuardFact,
-        znode::{PathFault, ZnodePath},
-        znode_change::ZnodeObstacle,
-    },
+    plan::GuardFact,
+    znode::{PathFault, ZnodePath, change::ZnodeObstacle},
 };
 use utoipa::{
     ToSchema,

@@ -1,4 +1,4 @@
-use app::model::access::{self, TokenRow};
+use menagerie_model::{access, access::TokenRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! What actions are asked with: each body, with the reason for the audit and the plan that was read.
 
-use app::model::{
-    create::{CreateForm, REQUIRED},
+use menagerie_model::{
+    action::create::{CreateForm, REQUIRED},
     plan::RestartBy,
 };
 use serde::Deserialize;

@@ -1,11 +1,8 @@
-use app::{
-    model::{
-        Timestamp,
-        alert::{self, MuteForm, ThresholdForm},
-        alerts::RuleRow,
-        gauge::Unit,
-    },
-    words::ENGLISH,
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    Timestamp, alert,
+    alert::{MuteForm, ThresholdForm, page::RuleRow},
+    ensemble::gauge::Unit,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,4 +1,4 @@
-use app::model::{self, audit::Chain};
+use menagerie_model::audit::Chain;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -64,8 +64,8 @@ impl From<Chain> for AuditChain {
     }
 }
 
-impl From<model::audit::AuditEvent> for AuditEvent {
-    fn from(event: model::audit::AuditEvent) -> Self {
+impl From<menagerie_model::audit::AuditEvent> for AuditEvent {
+    fn from(event: menagerie_model::audit::AuditEvent) -> Self {
         Self {
             number: event.number,
             at: event.at.rfc3339(),

@@ -1,4 +1,4 @@
-use app::model::backup::{self, RestoreForm};
+use menagerie_model::{backup, backup::RestoreForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,4 +1,4 @@
-use app::model::client::ClientSession;
+use menagerie_model::ensemble::client::ClientSession;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
-use app::model::{
-    create::{ClusterOffer, CreateOffer, platform::PlatformLack},
-    driver::DriverKind,
+use menagerie_model::{
+    action::create::{ClusterOffer, CreateOffer, platform::PlatformLack},
+    ensemble::driver::DriverKind,
     fleet::ClusterState,
-    no_access::NoAccess,
+    kubernetes::no_access::NoAccess,
 };
 use serde::Serialize;
 use utoipa::ToSchema;

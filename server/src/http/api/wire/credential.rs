@@ -1,4 +1,4 @@
-use app::model::access;
+use menagerie_model::access;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

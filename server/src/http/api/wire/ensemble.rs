@@ -1,9 +1,7 @@
 mod spare_volume;
 
-use app::{
-    model::{self, EnsembleName, Timestamp, Underway, ensemble::EnsemblePage, fleet::FleetRow},
-    words::ENGLISH,
-};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{EnsembleName, Timestamp, Underway, ensemble::page::EnsemblePage, fleet::FleetRow};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -174,9 +172,9 @@ pub struct Layer {
     pub behind: bool,
 }
 
-impl From<model::driver::Layer> for Layer {
-    fn from(layer: model::driver::Layer) -> Self {
-        let model::driver::Layer { kind, api_version, name, says, replicas, behind, .. } = layer;
+impl From<menagerie_model::ensemble::driver::Layer> for Layer {
+    fn from(layer: menagerie_model::ensemble::driver::Layer) -> Self {
+        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, says, replicas, behind, .. } = layer;
         Self { kind, api_version, name, says, replicas, behind }
     }
 }
@@ -194,7 +192,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn of(finding: &model::finding::Finding, now: Timestamp) -> Self {
+    fn of(finding: &menagerie_model::ensemble::finding::Finding, now: Timestamp) -> Self {
         let w = &ENGLISH.finding;
         Self { fact: (w.fact)(finding, now), advice: (w.advice)(finding), severity: finding.severity().key() }
     }
@@ -211,8 +209,8 @@ pub struct Ability {
     pub blocked_by: Option<String>,
 }
 
-impl From<model::ensemble::Ability> for Ability {
-    fn from(ability: model::ensemble::Ability) -> Self {
+impl From<menagerie_model::ensemble::page::Ability> for Ability {
+    fn from(ability: menagerie_model::ensemble::page::Ability) -> Self {
         Self { action: ability.action.key(), blocked_by: ability.blocked_by.map(|fact| (ENGLISH.plan.guard)(&fact)) }
     }
 }
@@ -237,8 +235,8 @@ pub struct KubeEvent {
     pub at: String,
 }
 
-impl From<model::status::KubeEvent> for KubeEvent {
-    fn from(event: model::status::KubeEvent) -> Self {
+impl From<menagerie_model::ensemble::status::KubeEvent> for KubeEvent {
+    fn from(event: menagerie_model::ensemble::status::KubeEvent) -> Self {
         let at = event.at.rfc3339();
         Self { warning: event.warning, reason: event.reason, message: event.message, object: event.object, count: event.count, at }
     }

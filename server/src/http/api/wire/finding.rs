@@ -1,7 +1,5 @@
-use app::{
-    model::{Timestamp, findings::FindingGroup},
-    words::ENGLISH,
-};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{Timestamp, fleet::findings::FindingGroup};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,9 +1,7 @@
 use std::collections::BTreeMap;
 
-use app::{
-    model::{log, page::LogPage},
-    words::ENGLISH,
-};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::ensemble::{log, log_page::LogPage};
 use serde::Serialize;
 use utoipa::ToSchema;
 

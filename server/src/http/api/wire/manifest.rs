@@ -1,4 +1,4 @@
-use app::model::manifest;
+use menagerie_model::kubernetes::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;
 

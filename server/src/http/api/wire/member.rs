@@ -1,4 +1,4 @@
-use app::model::{self, member::PeerType};
+use menagerie_model::ensemble::member::PeerType;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -42,8 +42,8 @@ pub struct Member {
     pub data_outlives_pod: Option<bool>,
 }
 
-impl From<model::Member> for Member {
-    fn from(member: model::Member) -> Self {
+impl From<menagerie_model::Member> for Member {
+    fn from(member: menagerie_model::Member) -> Self {
         let (srvr, facts) = (member.srvr.as_ref(), member.facts.as_ref());
         let told = srvr.map(|seen| &seen.value);
         Self {

@@ -1,4 +1,4 @@
-use app::model::objects::{HiddenRow, KeptRow, ObjectPlan};
+use menagerie_model::fleet::objects::{HiddenRow, KeptRow, ObjectPlan};
 use serde::Serialize;
 use utoipa::ToSchema;
 

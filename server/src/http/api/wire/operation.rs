@@ -1,11 +1,5 @@
-use app::{
-    model::{
-        self,
-        operation::{Check, StepRecord, Trouble},
-        page::OperationPage,
-    },
-    words::ENGLISH,
-};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::operation::{Check, StepRecord, Trouble, page::OperationPage};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -36,8 +30,8 @@ pub struct OperationRow {
     pub ended_at: Option<String>,
 }
 
-impl From<model::operation::OperationRow> for OperationRow {
-    fn from(row: model::operation::OperationRow) -> Self {
+impl From<menagerie_model::operation::OperationRow> for OperationRow {
+    fn from(row: menagerie_model::operation::OperationRow) -> Self {
         Self {
             id: row.id.0,
             cluster: row.ensemble.cluster,

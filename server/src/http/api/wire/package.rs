@@ -6,12 +6,11 @@ mod update;
 
 pub use change::PackageChange;
 pub use check::PackageCheck;
+use menagerie_model::package::PackageRow;
 pub use operator::{NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
-pub use update::PackageUpdate;
-
-use app::model::package::PackageRow;
 use serde::Serialize;
+pub use update::PackageUpdate;
 use utoipa::ToSchema;
 
 /// A package of ZooKeeper that OpenSaola has in a cluster.
@@ -51,7 +50,7 @@ pub struct PackageUser {
 
 impl Package {
     pub fn of(cluster: &str, row: PackageRow) -> Self {
-        let user = |name: app::model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
+        let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
         let operator =
             |name: &String| name.split_once('/').map(|(namespace, name)| PackageUser { namespace: namespace.into(), name: name.into() });
         Self {

@@ -1,4 +1,4 @@
-use app::model::access::{AccountRow, SessionRow};
+use menagerie_model::access::{AccountRow, SessionRow};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,9 +1,7 @@
-use app::{
-    model::{
-        self,
-        plan::{self, DiffLine, Guard, PlannedStep, Write},
-    },
-    words::ENGLISH,
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    plan,
+    plan::{DiffLine, Guard, PlannedStep, Write},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -55,8 +53,8 @@ impl From<plan::LastTime> for LastTime {
     }
 }
 
-impl From<model::plan::Plan> for Plan {
-    fn from(plan: model::plan::Plan) -> Self {
+impl From<menagerie_model::plan::Plan> for Plan {
+    fn from(plan: menagerie_model::plan::Plan) -> Self {
         Self {
             action: plan.intent.action().key(),
             verdict: word(&plan.verdict),

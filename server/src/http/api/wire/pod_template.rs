@@ -1,4 +1,4 @@
-use app::model::{page::PodTemplatePage, pod_template::PresentPod};
+use menagerie_model::action::{forms::PodTemplatePage, pod_template::PresentPod};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,4 +1,5 @@
-use app::{error::AppError, model::znode_change::ZnodeObstacle, words::ENGLISH};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{error::AppError, znode::change::ZnodeObstacle};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,7 +1,5 @@
-use app::{
-    model::{alert, alerts},
-    words::ENGLISH,
-};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{alert, alert::page};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -21,8 +19,8 @@ pub struct Receiver {
     pub quiet: Option<String>,
 }
 
-impl From<alerts::Receiver> for Receiver {
-    fn from(alerts::Receiver { name, kind, ensembles, labels, severity, quiet }: alerts::Receiver) -> Self {
+impl From<page::Receiver> for Receiver {
+    fn from(page::Receiver { name, kind, ensembles, labels, severity, quiet }: page::Receiver) -> Self {
         Self {
             name,
             kind,

@@ -1,5 +1,5 @@
-use app::model::{
-    page::ConfigurePage,
+use menagerie_model::action::{
+    forms::ConfigurePage,
     setting::{PresentSetting, SettingEffect},
 };
 use serde::Serialize;

@@ -1,9 +1,8 @@
-use app::{
-    model::{
-        series::{self, Metric},
-        timeline::{Entries, Entry, Event},
-    },
-    words::ENGLISH,
+use menagerie_i18n::ENGLISH;
+use menagerie_model::ensemble::{
+    series,
+    series::Metric,
+    timeline::{Entries, Entry, Event},
 };
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,7 +1,4 @@
-use app::model::{
-    page::{Difference, Hit, ZnodePage},
-    znode::Acl,
-};
+use menagerie_model::znode::{Acl, compare::Difference, page::ZnodePage, search::Hit};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -142,8 +139,8 @@ pub struct Child {
     pub ephemeral: bool,
 }
 
-impl From<app::model::znode::Child> for Child {
-    fn from(child: app::model::znode::Child) -> Self {
+impl From<menagerie_model::znode::Child> for Child {
+    fn from(child: menagerie_model::znode::Child) -> Self {
         Self { name: child.name, num_children: child.num_children, ephemeral: child.ephemeral }
     }
 }

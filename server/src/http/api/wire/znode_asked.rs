@@ -1,9 +1,11 @@
-use app::model::{
-    create::{Field, FieldFault},
-    znode::ZnodePath,
-    znode_change::{MAX_ZNODES, Written, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
-};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::{
+    action::create::{Field, FieldFault},
+    znode::{
+        ZnodePath,
+        change::{MAX_ZNODES, Written, ZnodeChange, ZnodeDeed, ZnodeFault, ZnodeForm},
+    },
+};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

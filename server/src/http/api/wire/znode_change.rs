@@ -1,6 +1,7 @@
-use app::model::{
+use menagerie_model::znode::{
+    change,
+    change::{Cleared, NoUndo, ZnodeChanged},
     page::ZnodeChangePage,
-    znode_change::{self, Cleared, NoUndo, ZnodeChanged},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -108,8 +109,8 @@ impl ZnodeChangeMade {
     }
 }
 
-impl From<znode_change::Below> for ZnodesBelow {
-    fn from(below: znode_change::Below) -> Self {
+impl From<change::Below> for ZnodesBelow {
+    fn from(below: change::Below) -> Self {
         let first = below.first.iter().map(ToString::to_string).collect();
         Self {
             count: below.count,

@@ -1,4 +1,4 @@
-use app::model::znode_change::{Quota, QuotaLimit, ZnodeChange, ZnodeDeed, ZnodeForm};
+use menagerie_model::znode::change::{Quota, QuotaLimit, ZnodeChange, ZnodeDeed, ZnodeForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,6 @@
-use app::model::{
-    create::Field,
-    znode::{Acl, ZnodePath},
-    znode_change::ZnodeFault,
+use menagerie_model::{
+    action::create::Field,
+    znode::{Acl, ZnodePath, change::ZnodeFault},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

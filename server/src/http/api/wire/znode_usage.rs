@@ -1,6 +1,6 @@
-use app::model::{
-    page::UsagePage,
-    znode::usage::{Branch, Wide},
+use menagerie_model::znode::{
+    usage::{Branch, Wide},
+    usage_page::UsagePage,
 };
 use serde::Serialize;
 use utoipa::ToSchema;

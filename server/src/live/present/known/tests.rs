@@ -1,4 +1,4 @@
-use app::model::{MyId, Votes, member::PeerType};
+use menagerie_model::{MyId, Votes, ensemble::member::PeerType};
 
 use super::*;
 use crate::{live::projection::example::ensemble, observed::Names};

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use moka::future::Cache;
 
 use crate::store::{Error, Result, SessionRow};

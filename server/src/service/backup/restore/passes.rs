@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use app::model::{
+use menagerie_model::{
     EnsembleName,
     backup::Restore,
     znode::{Acl, ZnodePath},

@@ -1,6 +1,6 @@
 //! What a package says of itself. Its name and version become names and labels of Kubernetes, so both have a strict form.
 
-use app::model::package::{PackageFault, PackageWrong};
+use menagerie_model::package::{PackageFault, PackageWrong};
 use serde_json::Value;
 
 use super::document;

@@ -2,10 +2,9 @@
 
 mod compare;
 
-use app::model::package::{PackageFault, PackageWrong, TemplateFault};
-use serde_json::Value;
-
 pub use compare::compare;
+use menagerie_model::package::{PackageFault, PackageWrong, TemplateFault};
+use serde_json::Value;
 
 use super::document;
 use crate::service::package::{archive::Files, template};

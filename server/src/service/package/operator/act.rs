@@ -3,6 +3,12 @@
 
 use std::sync::Arc;
 
+use menagerie_model::{
+    action::create::{Field, FieldFault},
+    error::AppError,
+    package::operator::{Enabled, OperatorDeed, OperatorPlan, OperatorSpec},
+};
+
 use super::{full, missing, refused};
 use crate::{
     cluster::{Cluster, SeenOperator, WriteError},
@@ -10,13 +16,6 @@ use crate::{
     service::{
         operation::invalid,
         package::{Settled, settle},
-    },
-};
-use app::{
-    error::AppError,
-    model::{
-        create::{Field, FieldFault},
-        package::operator::{Enabled, OperatorDeed, OperatorPlan, OperatorSpec},
     },
 };
 

@@ -1,6 +1,6 @@
 //! The fields that an operator has over its baseline, one line each, as people read them. Values of variables are not shown: people hide things there.
 
-use app::model::package::operator::OwnField;
+use menagerie_model::package::operator::OwnField;
 use serde_json::Value;
 
 /// The one variable that says whose ensembles it runs.

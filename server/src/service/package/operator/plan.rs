@@ -1,11 +1,9 @@
 //! The plan of a change of an operator, from the object as it is now and from what is known around it.
 
-use app::{
+use menagerie_model::{
+    action::create::CreateFault,
     error::AppError,
-    model::{
-        create::CreateFault,
-        package::operator::{OperatorForm, OperatorPlan, OperatorSpec, check},
-    },
+    package::operator::{OperatorForm, OperatorPlan, OperatorSpec, check},
 };
 
 use super::{AskedOperator, Confirmed, full, missing, own, refused};

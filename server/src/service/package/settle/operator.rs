@@ -1,8 +1,8 @@
 //! Waiting for the platform's answer about an operator.
 
-use app::{
+use menagerie_model::{
     error::AppError,
-    model::package::{OperatorRow, operator::Enabled},
+    package::{OperatorRow, operator::Enabled},
 };
 
 use super::{Settled, until};

@@ -1,7 +1,7 @@
 //! What two people made of one text.
 
-use app::model::{plan::DiffLine, znode_change::Conflict};
 use diffy::{Line, create_patch, merge};
+use menagerie_model::{plan::DiffLine, znode::change::Conflict};
 
 use super::super::{indent, view::is_json};
 

@@ -1,6 +1,6 @@
 //! Puts data into the editor's form, so that saving it unchanged writes the same bytes.
 
-use app::model::znode_change::{Written, ZnodeForm};
+use menagerie_model::znode::change::{Written, ZnodeForm};
 
 use super::super::view;
 
@@ -32,7 +32,7 @@ pub fn as_text(bytes: &[u8]) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use app::model::znode_change::{ZnodeChange, ZnodeDeed};
+    use menagerie_model::znode::change::{ZnodeChange, ZnodeDeed};
 
     use super::*;
 

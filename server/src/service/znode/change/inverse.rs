@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::{NoUndo, ZnodeMode},
+use menagerie_model::znode::{
+    Acl, ZnodePath,
+    change::{NoUndo, ZnodeMode},
 };
 
 use super::{super::answers_within, Trouble};

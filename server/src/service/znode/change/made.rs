@@ -1,11 +1,12 @@
 //! What was changed from here, and what the roles let somebody change.
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Verb,
-    znode::ZnodePath,
-    znode_change::{ZnodeChanged, ZnodeDeed},
+    znode::{
+        ZnodePath,
+        change::{ZnodeChanged, ZnodeDeed},
+    },
 };
-
 use tokio::time::timeout;
 
 use super::{

@@ -1,17 +1,17 @@
 //! The page that changes a znode: its form, filled with what there is or with what was typed, and what the change would take with it.
 
-use app::{
+use futures::future::OptionFuture;
+use menagerie_model::{
+    EnsembleName,
     error::AppError,
-    model::{
-        EnsembleName,
-        page::ZnodeChangePage,
-        znode::{Acl, Stat, ZnodePath},
-        znode_change::{
+    znode::{
+        Acl, Stat, ZnodePath,
+        change::{
             Below, Conflict, Keeper, MAX_ZNODES, NoUndo, QuotaLimit, Written, ZnodeDeed, ZnodeForm, ZnodeMode, ZnodeObstacle, parse_acl,
         },
+        page::ZnodeChangePage,
     },
 };
-use futures::future::OptionFuture;
 
 use super::{
     super::{Trouble, counters, parse},

@@ -8,9 +8,9 @@ mod tree;
 
 use std::sync::Arc;
 
-use app::model::{
-    znode::{Acl, Stat, ZnodePath},
-    znode_change::{Cleared, Keeper, Seen, ZnodeChange, ZnodeObstacle},
+use menagerie_model::znode::{
+    Acl, Stat, ZnodePath,
+    change::{Cleared, Keeper, Seen, ZnodeChange, ZnodeObstacle},
 };
 use serde_json::{Value, json};
 

@@ -1,8 +1,9 @@
 //! Making writes, and what became of them where a server refused or the answer was lost.
 
-use app::{
+use menagerie_model::{
+    EnsembleName,
     error::AppError,
-    model::{EnsembleName, znode::ZnodePath, znode_change::ZnodeObstacle},
+    znode::{ZnodePath, change::ZnodeObstacle},
 };
 use zookeeper_client::Error as Cause;
 

@@ -2,9 +2,11 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use app::{
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    audit::AuditAction,
     error::AppError,
-    model::{EnsembleName, Timestamp, Verb, audit::AuditAction, znode::ZnodePath, znode_change::ZnodeObstacle},
+    znode::{ZnodePath, change::ZnodeObstacle},
 };
 use serde_json::json;
 

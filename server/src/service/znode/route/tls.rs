@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use app::model::{
+use menagerie_model::{
     EnsembleName, Member,
     access::{Scheme, TlsFault},
 };

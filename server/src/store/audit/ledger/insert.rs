@@ -1,6 +1,6 @@
 //! Writing one row of the ledger. Which row it is has been decided.
 
-use app::model::Timestamp;
+use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
 use crate::store::audit::chain::{Entry, Hash, IntentEntry, OutcomeEntry};

@@ -1,9 +1,11 @@
 use std::sync::Arc;
 
-use app::model::{
+use menagerie_model::{
     Cell, EnsembleName, EnsembleStatus, Health, Quorum, Strip,
-    driver::{DriverKind, Layout},
-    member::{Mntr, PeerType, Seen, Source, Srvr},
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::{Mntr, PeerType, Seen, Source, Srvr},
+    },
 };
 
 use super::*;

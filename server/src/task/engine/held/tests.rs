@@ -1,4 +1,4 @@
-use app::model::{EnsembleStatus, Quorum};
+use menagerie_model::{EnsembleStatus, Quorum};
 
 use super::{
     super::conditions::tests::{NOW, changed, look, srvr},

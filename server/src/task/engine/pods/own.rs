@@ -1,8 +1,8 @@
 //! Members that the panel restarts for a new pod template: a pod that has the values already is left alone, and each new one is read.
 
-use app::model::{
+use menagerie_model::{
     MyId, Timestamp,
-    member::{PodFacts, UNSCHEDULABLE},
+    ensemble::member::{PodFacts, UNSCHEDULABLE},
     operation::{Condition, Trouble},
     plan::{Intent, Step},
 };

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use app::model::{
+use menagerie_model::{
     Member, Timestamp,
+    action::pod_template::PodObject,
     operation::{Check, Condition},
-    pod_template::PodObject,
 };
 
 use super::{

@@ -1,6 +1,6 @@
 //! Removing the volume of a member that is gone. It is the one thing that cannot be taken back, so everything is looked at once more.
 
-use app::model::{
+use menagerie_model::{
     MyId,
     operation::{Condition, StepRecord, Trouble},
     plan::{GuardFact, Intent, Step, ordinal_of},
@@ -89,7 +89,7 @@ async fn refuse_wanted(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
 
 #[cfg(test)]
 mod tests {
-    use app::model::{
+    use menagerie_model::{
         Zxid,
         operation::{Held, StepState},
     };

@@ -1,6 +1,6 @@
 //! Signing in to change who votes. The super-user's password is read from its Secret when it is needed, and kept no longer than the step.
 
-use app::model::{driver::Layout, operation::Trouble};
+use menagerie_model::{ensemble::driver::Layout, operation::Trouble};
 use secrecy::SecretString;
 
 use super::super::{halt::Halt, run::Run};

@@ -1,4 +1,4 @@
-use app::model::{
+use menagerie_model::{
     MyId,
     operation::{StepRecord, StepState},
     plan::Step,

@@ -1,7 +1,9 @@
-use app::model::{
+use menagerie_model::{
     Timestamp,
-    driver::{DriverKind, Layout},
-    member::{PeerType, PodFacts},
+    ensemble::{
+        driver::{DriverKind, Layout},
+        member::{PeerType, PodFacts},
+    },
 };
 
 use super::*;

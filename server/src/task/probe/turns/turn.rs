@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::model::{driver::Layout, member::PodFacts};
+use menagerie_model::ensemble::{driver::Layout, member::PodFacts};
 use tokio::time::Instant;
 
 use super::slack::Slack;

@@ -1,8 +1,8 @@
 //! The long question: a member's figures, and who votes.
 
-use app::model::{
+use menagerie_model::{
     MyId,
-    member::{Mntr, Seen, Source},
+    ensemble::member::{Mntr, Seen, Source},
 };
 use tokio::time::Instant;
 

@@ -1,6 +1,6 @@
 //! The short question: whether a member serves, and as what.
 
-use app::model::member::Source;
+use menagerie_model::ensemble::member::Source;
 use tokio::time::Instant;
 
 use super::{Visit, Visiting};

@@ -5,7 +5,7 @@ use std::{
     hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
 };
 
-use app::model::znode::ZnodePath;
+use menagerie_model::znode::ZnodePath;
 
 use crate::zk::name_list::NameSink;
 

@@ -3,7 +3,7 @@
 
 use std::{collections::VecDeque, mem};
 
-use app::model::znode::ZnodePath;
+use menagerie_model::znode::ZnodePath;
 
 use super::{
     super::{

@@ -1,6 +1,6 @@
 //! What became of a write whose answer was lost.
 
-use app::model::znode_change::ZnodeMode;
+use menagerie_model::znode::change::ZnodeMode;
 
 use super::Write;
 use crate::zk::{session::Session, znodes::ReadError};

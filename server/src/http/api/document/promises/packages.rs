@@ -1,12 +1,10 @@
 //! What changes of packages may be refused with.
 
-use app::{
+use menagerie_model::{
+    access::Verb,
+    action::create::{Field, FieldFault},
     error::AppError,
-    model::{
-        access::Verb,
-        create::{Field, FieldFault},
-        package::{PackageFault, PackageObstacle, PackageWrong, operator::OperatorObstacle},
-    },
+    package::{PackageFault, PackageObstacle, PackageWrong, operator::OperatorObstacle},
 };
 
 use super::Promise;

@@ -1,4 +1,4 @@
-use app::{model, words::ENGLISH};
+use menagerie_i18n::ENGLISH;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -31,7 +31,7 @@ pub struct SpareVolume {
 }
 
 impl SpareVolume {
-    pub(super) fn of(spare: &model::member::SpareVolume, layout: model::driver::Layout) -> Self {
+    pub(super) fn of(spare: &menagerie_model::ensemble::member::SpareVolume, layout: menagerie_model::ensemble::driver::Layout) -> Self {
         let volume = spare.volume.clone();
         Self {
             claim: volume.claim,
@@ -40,7 +40,7 @@ impl SpareVolume {
             storage_class: volume.storage_class,
             pod: spare.pod.clone(),
             members: spare.members,
-            made: spare.made.map(model::Timestamp::rfc3339),
+            made: spare.made.map(menagerie_model::Timestamp::rfc3339),
             of_earlier: spare.of_earlier,
             used_again: (ENGLISH.ensemble.spare_volumes.used_again)(spare, layout),
         }

@@ -1,4 +1,4 @@
-use app::{error::AppError, model::package};
+use menagerie_model::{error::AppError, package};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,4 +1,5 @@
-use app::{model::package, words::ENGLISH};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::package;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -68,7 +69,7 @@ impl From<package::PackageCheck> for PackageCheck {
             kind: fault.wrong.key(),
             file: fault.file,
         };
-        let user = |name: app::model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
+        let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
         let replaced =
             |old: package::Replaced| ReplacedPackage { name: old.name, users: old.users.into_iter().map(user).collect(), lacks: old.lacks };
         Self {

@@ -1,7 +1,10 @@
-use app::{
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
     error::AppError,
-    model::package::operator::{self, OperatorDeed, OperatorForm},
-    words::ENGLISH,
+    package::{
+        operator,
+        operator::{OperatorDeed, OperatorForm},
+    },
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

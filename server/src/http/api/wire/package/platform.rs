@@ -1,4 +1,4 @@
-use app::model::package;
+use menagerie_model::package;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use app::model::{
-    create::platform,
+use menagerie_model::{
+    action::create::platform,
     package::{PackageFault, PackageWrong},
 };
 

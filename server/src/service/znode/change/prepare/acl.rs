@@ -1,9 +1,6 @@
 //! ACLs whose digests were not shown to whoever changes them.
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::ZnodeObstacle,
-};
+use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeObstacle};
 
 use super::Trouble;
 

@@ -1,9 +1,11 @@
 //! One batch of the children of a parent, which may have too many for a single change.
 
-use app::model::{
+use menagerie_model::{
     Zxid,
-    znode::ZnodePath,
-    znode_change::{Cleared, ZnodeObstacle},
+    znode::{
+        ZnodePath,
+        change::{Cleared, ZnodeObstacle},
+    },
 };
 
 use super::{MOST, Trouble, tree::MAX_PATH_BYTES};

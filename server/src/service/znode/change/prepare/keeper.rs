@@ -1,8 +1,8 @@
 //! Whose a znode is: ZooKeeper's, an operator's, or everybody's.
 
-use app::model::{
-    znode::ZnodePath,
-    znode_change::{Keeper, ZnodeChange, ZnodeDeed},
+use menagerie_model::znode::{
+    ZnodePath,
+    change::{Keeper, ZnodeChange, ZnodeDeed},
 };
 
 /// What ZooKeeper keeps for itself.

@@ -1,8 +1,8 @@
 //! A quota as writes of ZooKeeper's own records, as its command-line client makes them.
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::{QuotaLimits, ZnodeMode, ZnodeObstacle},
+use menagerie_model::znode::{
+    Acl, ZnodePath,
+    change::{QuotaLimits, ZnodeMode, ZnodeObstacle},
 };
 
 use super::{Trouble, as_read, tree::tree};

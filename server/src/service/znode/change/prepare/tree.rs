@@ -1,8 +1,8 @@
 //! A znode with everything below it, and the same somewhere else.
 
-use app::model::{
-    znode::{Acl, ZnodePath},
-    znode_change::{ZnodeMode, ZnodeObstacle},
+use menagerie_model::znode::{
+    Acl, ZnodePath,
+    change::{ZnodeMode, ZnodeObstacle},
 };
 
 use super::{Trouble, acl::whole};

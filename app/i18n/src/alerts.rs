@@ -1,0 +1,104 @@
+//! Alerts, on pages and in messages.
+
+use menagerie_model::{
+    Timestamp,
+    access::Scope,
+    alert::{Alert, AlertEvent, DeliveryFault, Evidence, InForce, Rule, Severity},
+    ensemble::gauge::Unit,
+};
+
+use super::Words;
+
+/// Their words.
+pub struct AlertWords {
+    pub title: &'static str,
+    pub sections: &'static str,
+    pub firing: &'static str,
+    pub rules: &'static str,
+    pub receivers: &'static str,
+    pub show_all: &'static str,
+    pub off: [&'static str; 2],
+    pub unheard: [&'static str; 2],
+    pub none: [&'static str; 2],
+    pub more: fn(u64) -> String,
+    pub rule: fn(Rule) -> &'static str,
+    pub advice: fn(Rule) -> &'static str,
+    pub amount: fn(Unit, u32) -> String,
+    pub severity: fn(Severity) -> &'static str,
+    pub number: fn(&str, &str, &str) -> String,
+    pub resolved_word: &'static str,
+    pub since: &'static str,
+    pub lasted: fn(&str) -> String,
+    pub sent_to: fn(&[String]) -> String,
+    pub sending_to: fn(&[String]) -> String,
+    pub acknowledged: fn(&str) -> String,
+    pub muted_until: fn(Timestamp) -> String,
+    pub acknowledge: &'static str,
+    pub mute: &'static str,
+    pub unmute: &'static str,
+    pub mutes: &'static str,
+    pub new_mute: &'static str,
+    pub mute_note: &'static str,
+    pub all_rules: &'static str,
+    pub scope_hint: &'static str,
+    pub hours_hint: &'static str,
+    pub resolved: &'static str,
+    pub none_resolved: &'static str,
+    pub resolved_unknown: &'static str,
+    pub columns: [&'static str; 4],
+    pub condition: fn(Option<(bool, String)>, &str) -> String,
+    pub turned_off: &'static str,
+    pub needs_prometheus: &'static str,
+    pub change: &'static str,
+    pub thresholds: &'static str,
+    pub thresholds_note: &'static str,
+    pub set: &'static str,
+    pub remove: &'static str,
+    pub turn_off: &'static str,
+    pub labels_hint: &'static str,
+    pub limit_hint: &'static str,
+    pub seconds_hint: &'static str,
+    pub hears: fn(Severity) -> &'static str,
+    pub quiet: fn(&str) -> String,
+    pub test: &'static str,
+    pub test_message: &'static str,
+    pub deliveries: &'static str,
+    pub no_deliveries: &'static str,
+    pub delivered: &'static str,
+    pub failed: &'static str,
+    pub tries: fn(u32) -> String,
+    pub and_more: fn(u64) -> String,
+    pub fault: fn(DeliveryFault) -> String,
+    pub event: fn(Option<Rule>, &AlertEvent) -> String,
+}
+
+impl Words {
+    /// What an alert is about.
+    pub fn subject(&self, on: &Scope) -> String {
+        if *on == Scope::Everything { self.shell.product.into() } else { on.to_string() }
+    }
+
+    /// An alert in one line.
+    pub fn alert_line(&self, on: &Scope, rule: Rule, is_resolved: bool) -> String {
+        let state = if is_resolved { self.alerts.resolved_word } else { (self.alerts.severity)(rule.severity()) };
+        format!("[{state}] {}: {}", self.subject(on), (self.alerts.rule)(rule))
+    }
+
+    /// Why it fired, and what to do.
+    pub fn alert_said(&self, alert: &Alert, now: Timestamp) -> (String, &'static str) {
+        let (w, unit) = (&self.alerts, alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit()));
+        let (fact, advice) = match &alert.evidence {
+            Evidence::Plain => (String::new(), ""),
+            Evidence::Finding(finding) => ((self.finding.fact)(finding, now), (self.finding.advice)(finding)),
+            Evidence::Number { pod, value, limit } => ((w.number)(pod, &(w.amount)(unit, *value), &(w.amount)(unit, *limit)), ""),
+        };
+        (fact, if advice.is_empty() { (w.advice)(alert.rule) } else { advice })
+    }
+
+    /// When a rule fires.
+    pub fn alert_condition(&self, rule: Rule, in_force: InForce) -> String {
+        let w = &self.alerts;
+        let limit = rule.gauge().zip(in_force.limit).map(|(gauge, limit)| (gauge.runs_out(), (w.amount)(gauge.unit(), limit)));
+        if in_force.is_off { w.turned_off.into() } else { (w.condition)(limit, &(self.time.took)(u64::from(in_force.for_s) * 1_000)) }
+    }
+}

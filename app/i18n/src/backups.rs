@@ -1,0 +1,40 @@
+//! Backups, restores and snapshots.
+
+use menagerie_model::backup::{BackupState, Restore};
+
+/// Their words.
+pub struct BackupsWords {
+    pub title: &'static str,
+    /// Hours between two, and how many are kept.
+    pub schedule: fn(u16, u16) -> String,
+    pub back_up: &'static str,
+    pub snapshot: &'static str,
+    pub refresh: &'static str,
+    pub none: &'static str,
+    pub none_yet: &'static str,
+    pub off: &'static str,
+    pub kept: &'static str,
+    pub state: fn(&BackupState) -> &'static str,
+    pub incomplete: &'static str,
+    pub precedes_drop: &'static str,
+    pub restore: &'static str,
+    pub restore_title: &'static str,
+    pub restore_hint: &'static str,
+    pub newest_is_empty: &'static str,
+    pub which: &'static str,
+    pub into: &'static str,
+    pub no_target: &'static str,
+    pub create: &'static str,
+    pub restores: &'static str,
+    /// The backup's time, and who asked.
+    pub of: fn(&str, &str) -> String,
+    pub result: fn(&Restore) -> String,
+    pub denied: fn(u64) -> String,
+    pub substituted: fn(u64) -> String,
+    pub no_counters: &'static str,
+    pub ledgers: [&'static str; 2],
+    pub substitute: &'static str,
+    pub substitute_hint: &'static str,
+    pub compare: &'static str,
+    pub switch: &'static str,
+}

@@ -1,0 +1,128 @@
+//! English.
+
+mod access;
+mod alerts;
+mod audit;
+mod backups;
+mod before;
+mod clients;
+mod configure;
+mod copies;
+mod create;
+mod delete;
+mod ensemble;
+mod finding;
+mod fleet;
+mod guard;
+mod health;
+mod login;
+mod logs;
+mod manifest;
+mod no_access;
+mod node;
+mod objects;
+mod operation;
+mod operator;
+mod owner;
+mod package;
+mod package_fault;
+mod package_update;
+mod plan;
+mod pod_template;
+mod problem;
+mod publish;
+mod release;
+mod repair;
+mod replace;
+mod restart;
+mod risk;
+mod scale;
+mod search;
+mod server_fault;
+mod shell;
+mod status;
+mod stop;
+mod strip;
+mod time;
+mod timeline;
+mod upgrade;
+mod verdict;
+mod what_if;
+mod znode_change;
+mod znode_compare;
+mod znode_import;
+mod znode_search;
+mod znode_usage;
+mod znodes;
+
+use menagerie_model::Permission;
+
+use super::{PageWords, Words};
+
+pub static ENGLISH: Words = Words {
+    what_if: what_if::WHAT_IF,
+    fleet: fleet::FLEET,
+    health: health::HEALTH,
+    search: search::SEARCH,
+    shell: shell::SHELL,
+    strip: strip::STRIP,
+    time: time::TIME,
+    pages: if cfg!(target_arch = "wasm32") { None } else { Some(&PAGES) },
+};
+
+pub static PAGES: PageWords = PageWords {
+    access: access::ACCESS,
+    alerts: alerts::ALERTS,
+    status: status::STATUS,
+    audit: audit::AUDIT,
+    clients: clients::CLIENTS,
+    configure: configure::CONFIGURE,
+    create: create::CREATE,
+    delete: delete::DELETE,
+    ensemble: ensemble::ENSEMBLE,
+    finding: finding::FINDINGS,
+    login: login::LOGIN,
+    manifest: manifest::MANIFEST,
+    objects: objects::OBJECTS,
+    operation: operation::OPERATION,
+    operator: operator::OPERATOR,
+    owner: owner::OWNER,
+    package: package::PACKAGE,
+    plan: plan::PLAN,
+    pod_template: pod_template::POD_TEMPLATE,
+    problem: problem::PROBLEMS,
+    publish: publish::PUBLISH,
+    replace: replace::REPLACE,
+    restart: restart::RESTART,
+    verdict: verdict::verdict,
+    upgrade: upgrade::UPGRADE,
+    znode_change: znode_change::ZNODE_CHANGE,
+    znode_compare: znode_compare::ZNODE_COMPARE,
+    znode_import: znode_import::ZNODE_IMPORT,
+    znode_search: znode_search::ZNODE_SEARCH,
+    znode_usage: znode_usage::ZNODE_USAGE,
+    backups: backups::BACKUPS,
+    timeline: timeline::TIMELINE,
+    logs: logs::LOGS,
+    znodes: znodes::ZNODES,
+};
+
+/// `1 voter`, `3 voters`.
+fn count(n: impl Into<u64>, one: &str, many: &str) -> String {
+    let n = n.into();
+    format!("{} {}", super::number::thousands(n), if n == 1 { one } else { many })
+}
+
+/// `1`, `1 and 2`, `1, 2 and 3`.
+fn list(items: &[String]) -> String {
+    match items {
+        [] => String::new(),
+        [one] => one.clone(),
+        [rest @ .., last] => format!("{} and {last}", rest.join(", ")),
+    }
+}
+
+/// As `kubectl auth can-i` takes them.
+fn permissions(all: &[Permission]) -> String {
+    list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
+}

@@ -1,0 +1,93 @@
+use menagerie_model::backup::{BackupObstacle, BackupState, Restore};
+
+use super::{super::backups::BackupsWords, count};
+
+pub const BACKUPS: BackupsWords = BackupsWords {
+    title: "Backups",
+    schedule: |hours, kept| format!("Backed up every {hours} h, keeping {}.", count(kept, "backup", "backups")),
+    back_up: "Back up now",
+    snapshot: "Download a snapshot",
+    refresh: "Refresh",
+    none: "No backups",
+    none_yet: "The first one starts soon after the ensemble is up.",
+    off: "To turn them on, set backup.folder or backup.s3 in Menagerie's configuration.",
+    kept: "Stored backups",
+    state: |state| match state {
+        BackupState::Running => "Running",
+        BackupState::Done => "Done",
+        BackupState::Failed { .. } => "Failed",
+    },
+    incomplete: "Incomplete",
+    precedes_drop: "Kept longer, because the next backup holds much less or is incomplete.",
+    restore: "Restore and compare",
+    restore_title: "Restore",
+    newest_is_empty: "The newest backup is nearly empty, so the last one with data is selected.",
+    restore_hint: "A backup is restored only into an empty ensemble, so you can rehearse this at any time.",
+    which: "Backup",
+    into: "Into",
+    no_target: "There is no empty ensemble that you administer.",
+    create: "Create an ensemble",
+    restores: "Recent restores",
+    of: |at, actor| format!("Backup of {at}, restored by {actor}"),
+    result,
+    denied: |n| format!("The backup lacks {} that ACLs kept back.", count(n, "branch", "branches")),
+    substituted: |n| format!("{} got the substitute ACL.", count(n, "znode", "znodes")),
+    no_counters: "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
+    ledgers: ["This backup holds BookKeeper's metadata.", "Bookies that switch to it delete all ledgers that are newer than the backup."],
+    substitute: "Substitute ACL",
+    substitute_hint: "Only where digests are hidden: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
+    compare: "Compare with the original",
+    switch: "Writes after the backup are lost. To switch, restart the clients with this address:",
+};
+
+fn result(restore: &Restore) -> String {
+    let znodes = |n: u64| count(n, "znode", "znodes");
+    match &restore.state {
+        BackupState::Running => format!("{} written, {} compared.", znodes(restore.written), znodes(restore.same + restore.different)),
+        BackupState::Done if restore.is_identical() => format!("Identical to the backup: {}.", znodes(restore.same)),
+        BackupState::Done if restore.different == 0 => {
+            format!("Restored {}, but not everything is as in the original.", znodes(restore.same))
+        }
+        BackupState::Done => format!("Different from the backup: {}. Identical: {}.", znodes(restore.different), znodes(restore.same)),
+        BackupState::Failed { why } => format!("Stopped after {}: {why}. Restore it again to continue.", znodes(restore.written)),
+    }
+}
+
+pub fn obstacle(obstacle: BackupObstacle) -> (String, String) {
+    let (what, so) = match obstacle {
+        BackupObstacle::Off => (
+            "Backups are not set up for this ensemble.",
+            "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",
+        ),
+        BackupObstacle::Running => ("Another backup or restore is running.", "Wait until it has finished."),
+        BackupObstacle::NoBackup => {
+            ("There is no such backup.", "Choose one from the list. For those of a deleted ensemble, ask an administrator of the cluster.")
+        }
+        BackupObstacle::Unreadable => ("The backup's file can't be read.", "Run menagerie check to test the folder or bucket."),
+        BackupObstacle::NoTarget => {
+            ("The ensemble to restore into can't be read.", "Name it as cluster/namespace/name, and wait until it is healthy.")
+        }
+        BackupObstacle::NeedsCredential => {
+            ("The ensemble to restore into requires sign-in.", "Add or confirm a credential for it under Access, ZooKeeper credentials.")
+        }
+        BackupObstacle::NotEmpty => {
+            ("The ensemble to restore into is not empty.", "Create a new ensemble, or download the backup and import it.")
+        }
+        BackupObstacle::NewestIsEmpty => {
+            ("The newest backup is nearly empty, unlike an earlier one.", "Name the backup to restore with --at (REST: at).")
+        }
+        BackupObstacle::NeedsAcl => ("Digests are hidden in ACLs of this backup.", "Give a substitute ACL to replace them."),
+        BackupObstacle::NoSnapshots => {
+            ("No member provided a snapshot.", "Snapshots need ZooKeeper 3.9.4 or newer with a reachable AdminServer.")
+        }
+        BackupObstacle::SnapshotsOff => {
+            ("Snapshots are turned off on this ensemble.", "Use a backup, or restrict the ACL of / and set admin.snapshot.enabled=true.")
+        }
+        BackupObstacle::SnapshotDenied => (
+            "The ACL of / doesn't allow a snapshot.",
+            "Add a digest credential with all permissions on / under Access, ZooKeeper credentials.",
+        ),
+        BackupObstacle::SnapshotTooSoon => ("The member has just written a snapshot.", "Try again in a few minutes."),
+    };
+    (what.into(), so.into())
+}

@@ -1,0 +1,92 @@
+use menagerie_model::action::setting::{PresentSetting, SettingEffect, SettingFault, SettingKey, SettingUnit};
+
+use super::super::configure::Configure;
+use crate::number::thousands;
+
+pub const CONFIGURE: Configure = Configure {
+    title: "Configure",
+    stands_in: |object| format!("Stored in {object}."),
+    time: "Time",
+    time_note: "limits are counted in ticks",
+    clients: "Connections",
+    disk: "Snapshots and transaction log",
+    hint,
+    when: "When to apply",
+    now: "Restart the members",
+    now_so: "One at a time, leader last. All members then use the new values.",
+    later: "Save only",
+    later_so: "No restart now. Each member uses the new values after its next restart.",
+    facts: "What happens",
+    facts_note: "nothing is changed yet",
+    emptied: "Leave a field empty for its default.",
+    read_at_start: "Members read their settings when they start.",
+    ignored: |n| match n {
+        1 => "1 setting can't be changed: the operator ignores it.".into(),
+        n => format!("{n} settings can't be changed: the operator ignores them."),
+    },
+    review: "Review",
+    review_next: "Next: every changed line. Nothing is written until you confirm.",
+    fault,
+};
+
+fn hint(setting: &PresentSetting) -> String {
+    if setting.effect == SettingEffect::Ignored {
+        return format!("{} Ignored by this ensemble's operator.", meaning(setting.key));
+    }
+    let default = setting.default.as_deref().map_or_else(|| "Must be set".to_owned(), |default| format!("Default {default}"));
+    match setting.bounds {
+        Some((least, most)) => {
+            let (least, most) = (thousands(u64::from(least)), thousands(u64::from(most)));
+            format!("{} {}, {least} to {most}. {default}.", meaning(setting.key), unit(setting.key.setting().unit))
+        }
+        None => format!("{} {}. {default}.", meaning(setting.key), unit(setting.key.setting().unit)),
+    }
+}
+
+const fn meaning(key: SettingKey) -> &'static str {
+    match key {
+        SettingKey::TickTime => "Base time unit; sessions last 2 to 20 ticks.",
+        SettingKey::InitLimit => "Time for a follower to connect and sync.",
+        SettingKey::SyncLimit => "How far a follower may fall behind before it is dropped.",
+        SettingKey::MaxClientCnxns => "Per client address; 0 means no limit.",
+        SettingKey::SnapCount => "Between two snapshots.",
+        SettingKey::SnapRetainCount => "Kept when old ones are purged.",
+        SettingKey::PurgeInterval => "Between two purges; 0 for never.",
+        SettingKey::GlobalOutstandingLimit => "Queued before clients are throttled.",
+        SettingKey::PreAllocSize => "Growth step of the log file.",
+        SettingKey::CommitLogCount => "Kept in memory so that followers catch up quickly.",
+        SettingKey::Whitelist => "Allowed on the client port.",
+        SettingKey::SkipAcl => "yes disables ACL checks: every client can read and change everything.",
+        SettingKey::ListenOnAllIps => "Members accept each other's connections on all addresses, not only the one in the server list.",
+    }
+}
+
+const fn unit(unit: SettingUnit) -> &'static str {
+    match unit {
+        SettingUnit::Milliseconds => "Milliseconds",
+        SettingUnit::Ticks => "Ticks",
+        SettingUnit::Connections => "Connections",
+        SettingUnit::Transactions => "Transactions",
+        SettingUnit::Snapshots => "Snapshots",
+        SettingUnit::Hours => "Hours",
+        SettingUnit::Requests => "Requests",
+        SettingUnit::Kibibytes => "KiB",
+        SettingUnit::Commands => "Four-letter commands, comma-separated",
+        SettingUnit::YesOrNo => "yes or no",
+        SettingUnit::TrueOrFalse => "true or false",
+    }
+}
+
+fn fault(key: SettingKey, fault: &SettingFault) -> String {
+    match fault {
+        SettingFault::Needed => format!("Members can't start without {}.", key.key()),
+        SettingFault::NotANumber { value } => format!("“{value}” is not a whole number."),
+        SettingFault::OutOfBounds { least, most } => {
+            format!("Between {} and {}.", thousands(u64::from(*least)), thousands(u64::from(*most)))
+        }
+        SettingFault::NotACommand { value } => format!("“{value}” is not a four-letter command."),
+        SettingFault::NotOneOf { words } => format!("Use {}.", words.join(" or ")),
+        SettingFault::MustKeep { commands } => format!("Keep {}: Menagerie and the probes need them.", commands.join(", ")),
+        SettingFault::Ignored => "This ensemble's operator ignores it.".into(),
+    }
+}

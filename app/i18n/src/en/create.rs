@@ -1,0 +1,114 @@
+use menagerie_model::{
+    action::create::{Preset, Volumes, platform::PlatformLack},
+    ensemble::driver::DriverKind,
+};
+
+use super::{super::create::Create, count};
+
+pub const CREATE: Create = Create {
+    title: "Create an ensemble",
+    faults: |n| format!("{} to correct", count(n, "field", "fields")),
+    driver: "Managed by",
+    driver_note: "can't be changed later",
+    driver_can: |kind| match kind {
+        DriverKind::OpenSaola => {
+            "A Middleware, run by the operator of OpenSaola's package. Scales by reconfig; no ACLs; only the package's versions."
+        }
+        DriverKind::Pravega => "The pravega operator scales by reconfig and upgrades. It disables ACLs, and its status lags by up to 30 s.",
+        DriverKind::Stackable => "The Stackable operator, with TLS. Experimental: not tested against the real operator.",
+        _ => "Menagerie itself: scales by reconfig, upgrades, stops and starts. No operator needed.",
+    },
+    driver_served: |clusters| format!("On {}", clusters.join(", ")),
+    driver_install: |kind| match kind {
+        DriverKind::OpenSaola => {
+            "Not available on any cluster: install OpenSaola, publish its ZooKeeper package (saola install), then create a MiddlewareOperator."
+        }
+        DriverKind::Pravega => {
+            "Not available on any cluster: install the pravega zookeeper-operator and its CRD zookeeperclusters.zookeeper.pravega.io."
+        }
+        DriverKind::Stackable => {
+            "Not available on any cluster: install the Stackable commons, secret, listener and zookeeper operators, and the SecretClass tls."
+        }
+        _ => "No reachable cluster.",
+    },
+    platform_lacks: |cluster, lack| match lack {
+        PlatformLack::Platform => format!("{cluster}: OpenSaola is not installed."),
+        PlatformLack::Package => {
+            format!(
+                "{cluster}: no ZooKeeper package is enabled. Publish one (saola install); if it stays disabled, see the error on its Secret."
+            )
+        }
+        PlatformLack::Operator => {
+            format!("{cluster}: no MiddlewareOperator for ZooKeeper is ready. Create one with the baseline zookeeper-operator-standard.")
+        }
+    },
+    place: "Where",
+    topology: "Topology",
+    topology_note: "more voters, more failures tolerated",
+    presets: "Presets",
+    presets_note: "fill in members, CPU, memory, heap and volume",
+    preset: |preset| match preset {
+        Preset::Development => "Development",
+        Preset::Production => "Production",
+    },
+    preset_means: |preset| match preset {
+        Preset::Development => "1 member, 1 CPU, 2 Gi memory, 20 Gi volume; survives no loss",
+        Preset::Production => "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1",
+    },
+    resources: "Size and storage",
+    choose: "Choose one",
+    members: "Members",
+    namespace_hint: "Created if missing",
+    name_hint: "a–z, 0–9 and “-”",
+    per_member: "per member",
+    heap_hint: "MiB per member",
+    storage_hint: "per member, data and log",
+    default_class: "The cluster's default",
+    class: |class| if class.default { format!("{} (default)", class.name) } else { class.name.clone() },
+    volumes_are: |volumes| match volumes {
+        Volumes::Retain => "Keep volumes after deletion",
+        Volumes::Delete => "Delete volumes with the ensemble",
+        Volumes::Ephemeral => "No volumes (data is lost with the pods)",
+    },
+    network: |is_closed| if is_closed { "Clients on port 2181 only" } else { "Every port from every pod" },
+    facts: "Requirements",
+    nothing_yet: "nothing is written yet",
+    survives: |n| match n {
+        1 => "1 voter, survives no loss.".into(),
+        n => format!("{n} voters, survives the loss of {}.", (n - 1) / 2),
+    },
+    costs: |n| match n {
+        1 => "A write waits for 1 disk.".into(),
+        n => format!("A write waits for {} disks.", n / 2 + 1),
+    },
+    cpu: "CPU",
+    memory: "Memory",
+    volumes: "Volumes",
+    times: |n, each| format!("{n} × {each}"),
+    made: "What will be created",
+    made_list: |kind| match kind {
+        DriverKind::OpenSaola => &[
+            "Middleware; OpenSaola and its operator create everything below it",
+            "A generated super-user password instead of the package's public one; the operator enforces neither",
+        ],
+        DriverKind::Stackable => &[
+            "ZookeeperCluster with one role group; its operator creates everything below it",
+            "TLS from the SecretClass tls, which must exist",
+            "A heap of 80% of the memory, regardless of the form",
+            "Volumes are kept when it is deleted",
+        ],
+        DriverKind::Pravega => &["ZookeeperCluster; its operator creates everything below it"],
+        _ => &[
+            "StatefulSet with its start script in a ConfigMap",
+            "Services: one headless for the members, one for clients",
+            "PodDisruptionBudget: one member at a time",
+            "NetworkPolicy that closes the members' internal ports, if selected",
+            "Secret with a generated super-user password, never shown",
+        ],
+    },
+    review: "Review",
+    review_next: "Next: every object that will be written. Nothing is written until you confirm.",
+    summary: |form| format!("{}/{} on {}", form.namespace, form.name, form.cluster),
+    no_cluster: "No cluster is reachable",
+    no_cluster_why: "You can create an ensemble as soon as an API server responds.",
+};

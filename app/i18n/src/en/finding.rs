@@ -1,0 +1,331 @@
+use menagerie_model::{
+    MyId, Timestamp,
+    ensemble::finding::{DownCause, Finding},
+};
+
+use super::{
+    super::finding::{Findings, FleetFindings},
+    count, list,
+    owner::OWNER,
+    release, risk, server_fault, stop,
+    time::TIME,
+};
+use crate::number::thousands;
+
+pub const FINDINGS: Findings = Findings {
+    title: "Findings",
+    open: |n| match n {
+        0 => "none open".into(),
+        1 => "1 open".into(),
+        n => format!("{n} open, worst first"),
+    },
+    none: "No problems found.",
+    unseen: "Unknown while the members can't be reached.",
+    fact,
+    between_facts: " ",
+    advice,
+    doing: "Do:",
+    repair: "restore what the healthy members run; restarting them would spread the failed change.",
+    accepted: |n| format!("{n} accepted"),
+    fleet: FleetFindings {
+        note: |n| format!("in {}", count(n, "ensemble", "ensembles")),
+        count: |n| count(n, "ensemble", "ensembles"),
+        kind,
+        rest: |n| format!("and {} more", thousands(n)),
+        accept: "Accept",
+        accept_why: "Accepted findings are hidden until the end date. Health and alerts don't change.",
+        which: "Ensembles",
+        reason: "Reason",
+        days: "Days",
+        accepted: "Accepted",
+        accepted_note: "hidden until their end date",
+        accepted_is: |accepted| {
+            let until: String = accepted.until.rfc3339().chars().take(10).collect();
+            format!("until {until}, by {}: {}", accepted.by, accepted.reason)
+        },
+        reopen: "Reopen",
+        none: "No open findings",
+        none_why: "No problems were found in the ensembles you can see.",
+    },
+};
+
+/// A kind's word as a title.
+fn kind(word: &str) -> &'static str {
+    match word {
+        "member_down" => "Member down",
+        "member_not_serving" => "Member not serving",
+        "member_stays_out" => "Member can't rejoin",
+        "image_gone" => "Image can't be pulled",
+        "object_missing" => "Missing Kubernetes object",
+        "server_fault" => "Server fault",
+        "members_isolated" => "Members can't reach each other",
+        "server_list_too_long" => "Server list doesn't match the replicas",
+        "tls_only" => "TLS-only client port",
+        "members_elsewhere" => "Members outside the namespace",
+        "server_lists_differ" => "Different server lists",
+        "foreign_server_list" => "Server list of another ensemble",
+        "member_unreachable" => "Member unreachable",
+        "member_lags" => "Member lags behind",
+        "member_without_vote" => "Member without a vote",
+        "no_leader" => "No leader",
+        "leader_unreachable" => "Leader unreachable",
+        "voters_scaled_away" => "Voters scaled away",
+        "two_leaders" => "Two leaders",
+        "data_differs" => "Members with different data",
+        "single_member" => "Single member",
+        "even_voters" => "Even number of voters",
+        "mixed_versions" => "Mixed versions",
+        "rollout" => "Rollout in progress",
+        "restart_needed" => "Restart needed",
+        "volume_deleted" => "Volume being deleted",
+        "data_in_pods" => "Data in pods",
+        "release_flawed" => "Release with known bugs",
+        "release_unsupported" => "Unsupported release",
+        "release_vulnerable" => "Release with known vulnerabilities",
+        "heap_above_limit" => "Heap above the memory limit",
+        "oom_killed" => "OOMKilled",
+        "heap_fills" => "Heap too small for the data",
+        "epoch_ends" => "Transaction IDs run out",
+        "volume_fills" => "Volume fills up",
+        "connections_near_limit" => "Connections near the limit",
+        "certificate_ends" => "Certificate expires",
+        "clock_differs" => "Clock differs",
+        "acls_not_enforced" => "ACLs not enforced",
+        "snapshots_open" => "Snapshot and restore open to all",
+        "unprotected" => "Not protected against lost volumes",
+        "service_shared" => "Service shared by two ensembles",
+        "kubernetes_silent" => "Kubernetes API unreachable",
+        "stopped" => "Stopped",
+        "operator" => "Operator problem",
+        _ => "Finding",
+    }
+}
+
+fn fact(finding: &Finding, now: Timestamp) -> String {
+    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| format!(" since {}", (TIME.moment)(at, now)));
+    let been = |what: &str, at: &Option<Timestamp>| format!("{} {what}{}", if at.is_some() { "has been" } else { "is" }, since(at));
+    match finding {
+        Finding::MemberDown { myid, pod, votes, since: at, cause } => {
+            format!("{} {myid} {}: {}.", voter(*votes), been("down", at), down(cause, pod))
+        }
+        Finding::MemberNotServing { myid, votes, since: at, .. } => {
+            format!("{} {myid} {} (electing or syncing).", voter(*votes), been("up but out of the quorum", at))
+        }
+        Finding::MemberStaysOut { myid, votes, since: at, ready, .. } => {
+            let kubernetes = if *ready { " Kubernetes still reports it Ready." } else { "" };
+            format!("{} {myid} {} and keeps failing to rejoin.{kubernetes}", voter(*votes), been("out of the quorum", at))
+        }
+        Finding::ImageGone { members, image, why } => {
+            let why = why.as_ref().map_or(String::new(), |why| format!(" ({why})"));
+            format!("{}: image {image} can't be pulled{why}.", down_ones(members))
+        }
+        Finding::ObjectMissing { members, object } => format!("{}: {object} is missing in the namespace.", down_ones(members)),
+        Finding::Faulty { members, fault } => server_fault::fact(members, fault),
+        Finding::NeverMeet { members, since: at } => {
+            format!("{} have found no leader{}: they can't reach each other.", ones(members), since(at))
+        }
+        Finding::LooksForOthers { myid, object } => {
+            format!("Member {myid} is looking for other voters: its configuration lists more servers than {object} has replicas.")
+        }
+        Finding::TlsOnly { members } => {
+            let speak = if members.len() == 1 { "accepts" } else { "accept" };
+            format!("{} {speak} only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.", ones(members))
+        }
+        Finding::RunElsewhere { members, hosts, led } => {
+            let hosts = if hosts.is_empty() { String::new() } else { format!(" ({})", list(hosts)) };
+            let led = if *led { "the leader reports them in sync" } else { "their state is unknown" };
+            format!("{}{hosts} {} outside this namespace; {led}.", ones(members), if members.len() == 1 { "runs" } else { "run" })
+        }
+        Finding::ListsDiffer { counts } => {
+            let said = |(count, members): &(u16, Vec<MyId>)| {
+                format!("{} {} {count}", ones(members).to_ascii_lowercase(), if members.len() == 1 { "counts" } else { "count" })
+            };
+            format!("Members disagree on the number of voters: {}.", list(&counts.iter().map(said).collect::<Vec<_>>()))
+        }
+        Finding::ListOfAnother { ensemble } => format!("Its members use the server list of {ensemble}, which names none of them."),
+        Finding::MemberUnreachable { myid, pod, since: at } => format!("Member {myid} ({pod}) {}.", been("unreachable", at)),
+        Finding::MemberLags { myid, behind } => {
+            format!("Member {myid} is {} behind the leader.", count(*behind, "transaction", "transactions"))
+        }
+        Finding::NotInVotingView { myid, pod } => format!("Member {myid} ({pod}) is running, but has no vote."),
+        Finding::NoLeader => "There is no leader.".into(),
+        Finding::LeaderUnseen => "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not respond.".into(),
+        Finding::VotersUnwanted { voters, wanted, object } => {
+            format!("{} are configured, but {object} is scaled to {wanted}.", count(*voters, "voter", "voters"))
+        }
+        Finding::TwoLeaders { members } => {
+            let ids: Vec<String> = members.iter().map(|id| id.to_string()).collect();
+            format!("Members {} both claim to be the leader.", list(&ids))
+        }
+        Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
+            let (here, there) = (count(*znodes, "znode", "znodes"), thousands(*leader_znodes));
+            format!("Member {myid} has {here}, the leader {there}, at the same zxid: their data differs.")
+        }
+        Finding::DigestDiffers { myid, transactions } => {
+            let times = count(*transactions, "transaction", "transactions");
+            format!("The data of member {myid} differs from the leader's: ZooKeeper's digest did not match for {times}.")
+        }
+        Finding::SingleMember => "Single member: no redundancy.".into(),
+        Finding::EvenVoters { voters } => format!("{voters} voters tolerate no more failures than {}.", voters.saturating_sub(1)),
+        Finding::MixedVersions { versions } => format!("Members run different versions: {}.", versions.join(", ")),
+        Finding::ReleaseFlawed { version, .. } => release::flaw(version),
+        Finding::ReleaseEnded { version, .. } => release::ended(version),
+        Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
+        Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::fact(finding),
+        Finding::Unprotected => {
+            "Not protected against lost volumes yet: if most volumes were lost at once, a new, empty ensemble could take this one's place."
+                .into()
+        }
+        Finding::RolloutRunning { updated, replicas } => {
+            format!("Kubernetes rollout in progress: {updated} of {replicas} pods updated.")
+        }
+        Finding::RestartNeeded { waiting } => {
+            let members = if *waiting == 1 { "member still runs" } else { "members still run" };
+            format!("The pod template has changed; {waiting} {members} the old one.")
+        }
+        Finding::SettingsWait { waiting, since } => {
+            let members = if *waiting == 1 { "member still uses" } else { "members still use" };
+            format!("Settings changed at {}; {waiting} {members} the old ones.", (TIME.moment)(*since, now))
+        }
+        Finding::VolumeLeaves { myid, claim, .. } => {
+            format!("Volume {claim} of member {myid} is being deleted: when its pod stops, the data is gone.")
+        }
+        Finding::DataInPods { members, .. } => match members.as_slice() {
+            [one] => format!("The data of member {one} does not outlive its pod."),
+            many => {
+                let ids: Vec<String> = many.iter().map(u8::to_string).collect();
+                format!("The data of members {} does not outlive their pods: it is lost when all stop at once.", list(&ids))
+            }
+        },
+        Finding::ServiceShared { service, with } => {
+            format!(
+                "Service {service} also selects the pods of StatefulSet {with}: clients may reach either ensemble and see different data."
+            )
+        }
+        Finding::Stopped { members, since: at, by } => stop::finding(*members, *at, by.as_deref(), now),
+        Finding::Owner { trouble, .. } => (OWNER.fact)(trouble),
+        Finding::KubernetesSilent { since: at } => {
+            format!("Kubernetes API unreachable since {}. The data shown is from then.", (TIME.moment)(*at, now))
+        }
+    }
+}
+
+/// `Member 1`, `Members 1, 2 and 3`.
+pub fn ones(members: &[MyId]) -> String {
+    let ids: Vec<String> = members.iter().map(ToString::to_string).collect();
+    format!("{} {}", if ids.len() == 1 { "Member" } else { "Members" }, list(&ids))
+}
+
+fn down_ones(members: &[MyId]) -> String {
+    format!("{} {} down", ones(members), if members.len() == 1 { "is" } else { "are" })
+}
+
+fn voter(votes: bool) -> &'static str {
+    if votes { "Voter" } else { "Observer" }
+}
+
+/// The cause as part of a sentence; Kubernetes' own sentences follow as they came, without their last full stop.
+pub fn down(cause: &DownCause, pod: &str) -> String {
+    let said = |what: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
+        Some(message) if !message.is_empty() => format!("{what}, “{message}”"),
+        _ => what,
+    };
+    match cause {
+        DownCause::PodMissing => format!("pod {pod} is missing"),
+        DownCause::PodPending { reason, message } => {
+            said(format!("{pod} is Pending{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
+        }
+        DownCause::Crashing { reason, message, restarts } => {
+            said(format!("{pod} keeps crashing ({reason}, {})", count(*restarts, "restart", "restarts")), message)
+        }
+        DownCause::Terminating => format!("{pod} is being deleted"),
+        DownCause::ConnectionRefused => format!("{pod} is running, but its client port is closed"),
+        DownCause::PodFailed { reason, message } => {
+            said(format!("{pod} stopped{}", reason.as_ref().map_or(String::new(), |r| format!(" ({r})"))), message)
+        }
+    }
+}
+
+/// What helps, where nothing stands before it that it could refer to.
+pub fn help(cause: &Finding) -> String {
+    match cause {
+        Finding::ObjectMissing { object, .. } => format!("create {object}; the pods then start automatically."),
+        Finding::LooksForOthers { object, .. } => {
+            format!("set the replicas of {object} back to the number of servers in its configuration.")
+        }
+        cause => advice(cause).into(),
+    }
+}
+
+fn advice(finding: &Finding) -> &'static str {
+    match finding {
+        Finding::ImageGone { .. } => "use an image that exists, or give the nodes access to its registry.",
+        Finding::ObjectMissing { .. } => "create it; the pods then start automatically.",
+        Finding::NeverMeet { .. } => {
+            "check that each host in the members' list of servers resolves, and that ports 2888 and 3888 are open between them."
+        }
+        Finding::LooksForOthers { .. } => "set its replicas back to the number of servers in the configuration.",
+        Finding::Faulty { fault, .. } => server_fault::advice(fault),
+        Finding::RunElsewhere { .. } => "check them where they run.",
+        Finding::ListsDiffer { .. } => "give every member the same server list, then restart those with the old one.",
+        Finding::ListOfAnother { .. } => "correct the server list of these members.",
+        Finding::TlsOnly { .. } => {
+            "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie."
+        }
+        Finding::MemberDown { cause: DownCause::Crashing { .. }, .. } => "check the pod's log; don't restart other voters.",
+        Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => "free up resources for the pod, or release its volume.",
+        Finding::MemberDown { .. } => "bring the pod back with its volume.",
+        Finding::MemberNotServing { .. } => "wait; it should rejoin within seconds.",
+        Finding::MemberStaysOut { .. } => "check the free space on its volume, then the pod's log; don't restart other voters.",
+        Finding::MemberUnreachable { .. } => "check whether its process hangs, then the network between Menagerie and the pod.",
+        Finding::MemberLags { .. } => "check its node's disk and network.",
+        Finding::NotInVotingView { .. } => "scale to the target size.",
+        Finding::LeaderUnseen => "check the other voters where they run; don't change anything here.",
+        Finding::VotersUnwanted { .. } => "set the replicas back to the configured number.",
+        Finding::NoLeader => "bring lost voters back. If all of them run and this lasts, read their logs.",
+        Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
+        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "don't restart anything; escalate to a ZooKeeper expert.",
+        Finding::SingleMember | Finding::EvenVoters { .. } => "scale to an odd number of voters, 3 or more.",
+        Finding::MixedVersions { .. } => "finish the upgrade.",
+        Finding::HeapCrowded { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::EpochEnds { .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ConnectionsNearLimit { .. }
+        | Finding::CertificateEnds { .. }
+        | Finding::ClockDiffers { .. }
+        | Finding::AclsSkipped { .. }
+        | Finding::CopiesOpen { .. } => risk::advice(finding),
+        Finding::ReleaseFlawed { is_packaged: true, .. }
+        | Finding::ReleaseEnded { is_packaged: true, .. }
+        | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
+            "the OpenSaola package determines the release. Ask its maintainers for a newer one, or restore a backup into a new ensemble without OpenSaola."
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseEnded { .. } | Finding::ReleaseVulnerable { .. } => {
+            "upgrade to the release that the finding names."
+        }
+        Finding::Unprotected => {
+            "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart."
+        }
+        Finding::RolloutRunning { .. } => "wait for it to finish.",
+        Finding::RestartNeeded { .. } | Finding::SettingsWait { .. } => "plan a restart; it does not happen automatically.",
+        Finding::VolumeLeaves { last: true, .. } => "don't restart the pod; add members that copy the data, or back it up.",
+        Finding::VolumeLeaves { .. } => "restart this member while the others are healthy: it gets a new volume and copies the data.",
+        Finding::DataInPods { last: true, .. } => "add members that copy the data, or back it up, before anything replaces the pod.",
+        Finding::DataInPods { .. } => "mount volumes at dataDir and dataLogDir.",
+        Finding::ServiceShared { .. } => "give each ensemble its own labels, and let the Service select only one.",
+        Finding::KubernetesSilent { .. } => "check the cluster's API server.",
+        Finding::Stopped { .. } => "start it when you need it again.",
+        Finding::Owner { trouble, .. } => (OWNER.advice)(trouble),
+    }
+}

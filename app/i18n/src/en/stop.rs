@@ -1,0 +1,78 @@
+//! Stop and start in English: what speaks for and against them, and what a stopped ensemble says of itself.
+
+use menagerie_model::{Timestamp, ensemble::driver::DriverKind, plan::GuardFact};
+
+use super::{count, list, time::TIME};
+
+pub fn guard(fact: &GuardFact) -> String {
+    match fact {
+        GuardFact::IsStopped { stopped: true } => "It is stopped.".into(),
+        GuardFact::IsStopped { stopped: false } => "It is not stopped.".into(),
+        GuardFact::StopElsewhere { driver } => format!("Menagerie can't stop {}.", whose(*driver)),
+        GuardFact::NobodyServes => "The ensemble is unavailable until the next start.".into(),
+        GuardFact::DataInPods { pods } => {
+            format!("{} without a volume: {}.", count(pods.len() as u64, "member is", "members are"), pods.join(", "))
+        }
+        GuardFact::VolumesGoWithMembers { object } => format!("{object} deletes the volumes of removed members."),
+        GuardFact::MembersWithoutVote { members } => format!("Without a vote: member {}.", ids(members)),
+        GuardFact::ComeBack { members: 0, .. } => "No volumes are left.".into(),
+        GuardFact::ComeBack { members, .. } => format!("{} will come back.", count(*members, "member", "members")),
+        GuardFact::VolumesMissing { members } => format!("The volume of member {} is gone.", ids(members)),
+        _ => String::new(),
+    }
+}
+
+pub fn note(fact: &GuardFact) -> String {
+    match fact {
+        GuardFact::IsStopped { stopped: true } => "Start it first.".into(),
+        GuardFact::IsStopped { stopped: false } => "Only stopped ensembles can be started.".into(),
+        GuardFact::StopElsewhere { driver } => why(*driver).into(),
+        GuardFact::NobodyServes => "Clients can't connect. All volumes are kept.".into(),
+        GuardFact::DataInPods { .. } => "Their data is stored in the pods and would be lost. Add volumes, or delete the ensemble.".into(),
+        GuardFact::VolumesGoWithMembers { .. } => {
+            "Its persistentVolumeClaimRetentionPolicy says whenScaled: Delete. Set it to Retain first.".into()
+        }
+        GuardFact::MembersWithoutVote { .. } => "Scaling has not finished. Scale to the target size first.".into(),
+        GuardFact::ComeBack { members: 0, .. } => "There is no data to start from. Delete the ensemble and create a new one.".into(),
+        GuardFact::ComeBack { noted: false, .. } => {
+            "Taken from the number of volumes, because the ensemble was not stopped by Menagerie.".into()
+        }
+        GuardFact::VolumesMissing { .. } => {
+            "Members without a volume copy the data from the others. If a majority has none, the start is blocked: empty members could outvote the one with the data."
+                .into()
+        }
+        _ => String::new(),
+    }
+}
+
+const fn whose(driver: DriverKind) -> &'static str {
+    match driver {
+        DriverKind::Pravega => "ensembles of the pravega operator",
+        DriverKind::OpenSaola => "OpenSaola Middlewares",
+        DriverKind::Stackable => "Stackable ZookeeperClusters",
+        DriverKind::StatefulSet | DriverKind::Foreign => "StatefulSets that it didn't create",
+    }
+}
+
+const fn why(driver: DriverKind) -> &'static str {
+    match driver {
+        DriverKind::Pravega => "Its operator requires at least 1 member and has no stop option.",
+        DriverKind::OpenSaola => "Its operator requires at least 1 member and has no stop option.",
+        _ => "It can't tell whether the members would find each other and their data again. If you know they do, scale it with kubectl.",
+    }
+}
+
+/// A whole sentence about how it was stopped.
+pub fn finding(members: u16, since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
+    let kept = if members == 0 { "No volumes are kept".to_owned() } else { format!("{} kept", count(members, "volume is", "volumes are")) };
+    format!("{}. {kept}.", headline(since, by, now))
+}
+
+pub fn headline(since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
+    let since = since.map_or(String::new(), |since| format!(" since {}", (TIME.moment)(since, now)));
+    format!("Stopped{since}{}", by.map_or(String::new(), |by| format!(" by {by}")))
+}
+
+fn ids(members: &[u8]) -> String {
+    list(&members.iter().map(u8::to_string).collect::<Vec<_>>())
+}

@@ -1,0 +1,28 @@
+//! The logs of members.
+
+use menagerie_model::{MyId, ensemble::log::KnownLine};
+
+/// Their words.
+pub struct LogsWords {
+    pub title: &'static str,
+    pub member: &'static str,
+    pub all_members: &'static str,
+    pub level: &'static str,
+    pub levels: [&'static str; 4],
+    pub text: &'static str,
+    pub probes: &'static str,
+    pub submit: &'static str,
+    pub follow: &'static str,
+    pub download: &'static str,
+    pub order: &'static str,
+    pub older: &'static str,
+    pub newest: &'static str,
+    pub previous: &'static str,
+    pub stalled: &'static str,
+    pub none: &'static str,
+    pub none_why: &'static str,
+    pub unread: fn(&str) -> String,
+    pub last_lines: fn(&str) -> String,
+    pub show: &'static str,
+    pub explained: fn(MyId, &KnownLine) -> String,
+}

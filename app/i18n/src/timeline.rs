@@ -1,0 +1,61 @@
+//! An ensemble's past.
+
+use menagerie_model::{
+    MyId, Timestamp,
+    ensemble::{series::Metric, timeline::Event},
+};
+
+use super::{
+    Words,
+    number::{bytes, decimals, thousands},
+};
+
+/// Their words.
+pub struct TimelineWords {
+    pub title: &'static str,
+    pub range: &'static str,
+    pub ranges: [&'static str; 6],
+    pub time: &'static str,
+    pub go: &'static str,
+    pub now: &'static str,
+    pub earlier: &'static str,
+    pub later: &'static str,
+    pub logs: &'static str,
+    pub metrics: [&'static str; 9],
+    pub roles: [&'static str; 8],
+    pub member: fn(MyId) -> String,
+    pub peak: &'static str,
+    pub highest: &'static str,
+    pub others: &'static str,
+    pub yesterday: &'static str,
+    pub peaks: fn(&str) -> String,
+    pub needs_mntr: &'static str,
+    pub lacks_prometheus: &'static str,
+    pub no_numbers: &'static str,
+    pub no_numbers_why: &'static str,
+    pub off: &'static str,
+    pub off_so: &'static str,
+    pub unrecorded: &'static str,
+    pub suspects: &'static str,
+    pub suspects_note: &'static str,
+    pub entries: &'static str,
+    pub no_entries: &'static str,
+    pub older: &'static str,
+    pub event: fn(&Words, &Event, Timestamp) -> String,
+}
+
+impl TimelineWords {
+    /// Its name.
+    pub const fn metric(&self, metric: Metric) -> &'static str {
+        self.metrics[metric as usize]
+    }
+}
+
+/// A value with its unit.
+pub fn quantity(metric: Metric, value: u32) -> String {
+    match metric {
+        Metric::Latency | Metric::Fsync => format!("{} ms", decimals(metric.in_base_unit(value))),
+        Metric::Bytes | Metric::Heap if value > 0 => bytes(metric.in_base_unit(value) as u64),
+        _ => thousands(value.into()),
+    }
+}

@@ -1,0 +1,129 @@
+//! Chinese, simplified. The words of the field: ensemble 集群, and a Kubernetes cluster always with its first name, Kubernetes 集群; member 成员,
+//! voter 投票成员, observer 观察者, leader and follower as operators say them, Leader and Follower; quorum 法定人数; operation 操作, step 步骤,
+//! plan 计划, guard 防护检查, finding 问题, restart 重启, scale 扩缩容, audit 审计, role 角色, scope 范围, token 令牌, session 会话.
+
+mod access;
+mod alerts;
+mod audit;
+mod backups;
+mod before;
+mod clients;
+mod configure;
+mod copies;
+mod create;
+mod delete;
+mod ensemble;
+mod finding;
+mod fleet;
+mod guard;
+mod health;
+mod login;
+mod logs;
+mod manifest;
+mod no_access;
+mod node;
+mod objects;
+mod operation;
+mod operator;
+mod owner;
+mod package;
+mod package_fault;
+mod package_update;
+mod plan;
+mod pod_template;
+mod problem;
+mod publish;
+mod release;
+mod repair;
+mod replace;
+mod restart;
+mod risk;
+mod scale;
+mod search;
+mod server_fault;
+mod shell;
+mod status;
+mod stop;
+mod strip;
+mod time;
+mod timeline;
+mod upgrade;
+mod verdict;
+mod what_if;
+mod znode_change;
+mod znode_compare;
+mod znode_import;
+mod znode_search;
+mod znode_usage;
+mod znodes;
+
+use menagerie_model::Permission;
+
+use super::{PageWords, Words};
+
+pub static CHINESE: Words = Words {
+    what_if: what_if::WHAT_IF,
+    fleet: fleet::FLEET,
+    health: health::HEALTH,
+    search: search::SEARCH,
+    shell: shell::SHELL,
+    strip: strip::STRIP,
+    time: time::TIME,
+    pages: if cfg!(target_arch = "wasm32") { None } else { Some(&PAGES) },
+};
+
+pub static PAGES: PageWords = PageWords {
+    access: access::ACCESS,
+    alerts: alerts::ALERTS,
+    status: status::STATUS,
+    audit: audit::AUDIT,
+    clients: clients::CLIENTS,
+    configure: configure::CONFIGURE,
+    create: create::CREATE,
+    delete: delete::DELETE,
+    ensemble: ensemble::ENSEMBLE,
+    finding: finding::FINDINGS,
+    login: login::LOGIN,
+    manifest: manifest::MANIFEST,
+    objects: objects::OBJECTS,
+    operation: operation::OPERATION,
+    operator: operator::OPERATOR,
+    owner: owner::OWNER,
+    package: package::PACKAGE,
+    plan: plan::PLAN,
+    pod_template: pod_template::POD_TEMPLATE,
+    problem: problem::PROBLEMS,
+    publish: publish::PUBLISH,
+    replace: replace::REPLACE,
+    restart: restart::RESTART,
+    verdict: verdict::verdict,
+    upgrade: upgrade::UPGRADE,
+    znode_change: znode_change::ZNODE_CHANGE,
+    znode_compare: znode_compare::ZNODE_COMPARE,
+    znode_import: znode_import::ZNODE_IMPORT,
+    znode_search: znode_search::ZNODE_SEARCH,
+    znode_usage: znode_usage::ZNODE_USAGE,
+    backups: backups::BACKUPS,
+    timeline: timeline::TIMELINE,
+    logs: logs::LOGS,
+    znodes: znodes::ZNODES,
+};
+
+/// `3 个投票成员`: Chinese has measure words and no plural.
+fn count(n: impl Into<u64>, measured: &str) -> String {
+    format!("{} {measured}", super::number::thousands(n.into()))
+}
+
+/// `1`, `1 和 2`, `1、2 和 3`.
+fn list(items: &[String]) -> String {
+    match items {
+        [] => String::new(),
+        [one] => one.clone(),
+        [rest @ .., last] => format!("{} 和 {last}", rest.join("、")),
+    }
+}
+
+/// As `kubectl auth can-i` takes them.
+fn permissions(all: &[Permission]) -> String {
+    list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
+}

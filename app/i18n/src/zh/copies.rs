@@ -1,0 +1,57 @@
+//! What a deed would do to the copies of the data, in Chinese.
+
+use menagerie_model::{
+    operation::{Held, Trouble},
+    plan::copies::{Copies, Ending, Perishes},
+};
+
+use super::{count, list};
+
+pub fn fact(copies: &Copies) -> String {
+    let whose = list(&copies.pods);
+    match &copies.lie {
+        Perishes::InPods => format!("{whose} 的数据存放在 Pod 内部。"),
+        Perishes::OnNodes => format!("{whose} 的数据存放在所在节点的目录中（hostPath）。"),
+        Perishes::OnDeletedVolumes { claims } => format!("卷 {} 正在删除：其 Pod 一停止，卷就会消失。", list(claims)),
+        Perishes::Unknown => format!("无法确定 {whose} 的数据在 Pod 删除后是否仍然存在。"),
+    }
+}
+
+pub fn note(copies: &Copies) -> String {
+    let alone = copies.pods.len() == 1;
+    let told = match (&copies.lie, copies.ending) {
+        (Perishes::InPods, _) if copies.held => "成员逐个重启，每个都会从其他成员复制数据。若所有 Pod 同时停止，数据会丢失。",
+        (Perishes::OnNodes, _) if copies.held => "成员逐个重启。在其他节点上启动的 Pod 会从其他成员复制数据。",
+        (Perishes::OnDeletedVolumes { .. }, _) if copies.held => "每个成员重启时会得到新卷，并从其他成员复制数据。",
+        (Perishes::Unknown, Ending::InTurn) if copies.held => "成员逐个重启，每个都会从其他成员复制所缺的数据。",
+        (Perishes::Unknown, _) if copies.held => "请先确认 dataDir 和 dataLogDir 上挂载了卷。",
+        (_, Ending::Shrink) => "其他卷上不会再有副本。请先逐个重启成员，或为它们配置卷。",
+        (Perishes::OnDeletedVolumes { .. }, Ending::Delete | Ending::Stop) if !alone => {
+            "请先逐个重启成员：每个成员会得到新卷，并从其他成员复制数据。"
+        }
+        (Perishes::OnDeletedVolumes { .. }, Ending::Delete) => "全部数据会丢失。请先增加成员来复制数据，或选择一并删除数据。",
+        (Perishes::OnDeletedVolumes { .. }, _) => "这是唯一的副本。请先增加成员来复制数据，或先备份。",
+        (Perishes::Unknown, Ending::Delete) => {
+            "如果 dataDir 和 dataLogDir 上挂载了卷，数据会保留：请用 kubectl 删除 StatefulSet。否则请选择一并删除数据。"
+        }
+        (Perishes::Unknown, _) => {
+            "它有唯一的副本，却没有说明存放位置。如果 dataDir 和 dataLogDir 上挂载了卷，可用 kubectl 删除该 Pod。否则请先增加成员来复制数据。"
+        }
+        (_, Ending::Delete) => "没有卷保存这些数据。请选择一并删除数据，或先把数据移到卷上。",
+        (_, Ending::Unwatched) if !alone => "上一个 Pod 还没有复制完数据，Kubernetes 就会替换下一个。请让 Menagerie 逐个重启成员。",
+        (_, Ending::DeleteEphemeral) => "其对象如此声明（storageType: ephemeral）：数据会随集群一起删除。",
+        (_, Ending::Stop) => "所有副本会同时丢失。请先把数据移到卷上。",
+        (Perishes::OnNodes, _) => {
+            "新 Pod 可能在其他节点上启动，那里没有数据。请先用 nodeSelector kubernetes.io/hostname 把它固定在原节点。"
+        }
+        (Perishes::InPods, _) => "这是唯一的副本，会丢失。请先增加成员来复制数据，或先备份。修改 Pod 模板同样会替换该 Pod。",
+    };
+    told.into()
+}
+
+/// After a pod was replaced the ensemble holds less than before.
+pub fn lost(trouble: &Trouble) -> String {
+    let Trouble::DataLost { pod, before, after } = trouble else { return String::new() };
+    let held = |held: &Held| format!("zxid 为 {}，共 {}", held.zxid, count(held.znodes, "个 znode"));
+    format!("数据丢失：{pod} 现在是 {}，之前是 {}。请停止客户端，然后恢复备份或其他成员的卷。", held(after), held(before))
+}

@@ -1,0 +1,27 @@
+//! What is known against releases of ZooKeeper, in Chinese.
+
+use menagerie_model::ensemble::release::{Known, ReleaseFlaw, vulnerabilities};
+
+/// A whole sentence; empty where nothing is known.
+pub fn flaw(version: &str) -> String {
+    let Some(known) = Known::against(version) else { return String::new() };
+    let (since, fixed) = (known.since, known.fixed);
+    match known.flaw {
+        ReleaseFlaw::LosesWrites => format!("ZooKeeper {version} 在成员重启时可能丢失写入（{since}）；{fixed} 没有此问题。"),
+        ReleaseFlaw::MayNotStart => format!("ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{since}）；{fixed} 没有此问题。"),
+        ReleaseFlaw::Ended => ended(version),
+    }
+}
+
+/// That its branch gets no fixes any more; empty where it does.
+pub fn ended(version: &str) -> String {
+    Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
+        format!("ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。")
+    })
+}
+
+/// Names the vulnerabilities of a release; empty if none is known.
+pub fn vulnerable(version: &str) -> String {
+    vulnerabilities(version)
+        .map_or_else(String::new, |(ids, fixed)| format!("ZooKeeper {version} 存在已知漏洞，包括 {}。{fixed} 已修复。", ids.join("、")))
+}

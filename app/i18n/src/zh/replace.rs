@@ -1,0 +1,58 @@
+//! Replacing a lost member in Chinese.
+
+use menagerie_model::{
+    Member,
+    plan::{GuardFact, LostMember},
+};
+
+use super::{super::replace::Replace, ensemble::ENSEMBLE, health::HEALTH};
+
+pub const REPLACE: Replace = Replace {
+    choose: "替换哪个成员",
+    choose_note: "没有服务或数据不同的成员",
+    member,
+    typed_hint: "该成员的 Pod 名称。",
+    offer: "无法恢复？替换它",
+};
+
+fn member(member: &Member) -> String {
+    let state = (HEALTH.member)(member.state);
+    let pod = member.facts.as_ref().map_or_else(|| ENSEMBLE.no_pod.to_owned(), ENSEMBLE.phase);
+    let node = member.facts.as_ref().and_then(|facts| facts.node.as_ref()).map_or(String::new(), |node| format!("，位于 {node}"));
+    format!("{state}；Pod 状态：{pod}{node}")
+}
+
+pub fn guard(fact: &GuardFact) -> String {
+    match fact {
+        GuardFact::NoSuchMember { myid } => format!("没有成员 {myid}。"),
+        GuardFact::MemberServes { myid } => format!("成员 {myid} 正常。"),
+        GuardFact::MemberStarts { myid } => format!("成员 {myid} 正在启动。"),
+        GuardFact::MemberUnwanted { myid, replicas } => format!("成员 {myid} 有投票权，但 replicas 为 {replicas}。"),
+        GuardFact::OthersServe { serving, needed } => format!("除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。"),
+        GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("将删除成员 {myid} 的数据：{claim}。"),
+        GuardFact::DataReplaced { myid, claim: None } => format!("将删除成员 {myid} 的 Pod。"),
+        GuardFact::OneDiffers { myid } => format!("只有成员 {myid} 的数据不同，其他成员一致。"),
+        GuardFact::NodeLost { node } => format!("节点 {node} 已不存在或无法访问。"),
+        _ => String::new(),
+    }
+}
+
+pub const fn note(fact: &GuardFact) -> &'static str {
+    match fact {
+        GuardFact::NoSuchMember { .. } => "请选择集群中的一个成员。",
+        GuardFact::MemberServes { .. } => "只能替换没有服务的成员。要重启正常的成员，请使用“重启”。",
+        GuardFact::MemberStarts { .. } => "请稍等一分钟：它可能会自行加入。",
+        GuardFact::MemberUnwanted { .. } => "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。",
+        GuardFact::OthersServe { .. } => "其他成员保存着所有已提交的数据，并会复制给新成员。",
+        GuardFact::DataReplaced { .. } => "新成员从空数据启动，并从其他成员复制全部数据。",
+        GuardFact::OneDiffers { .. } => "请先对比：只有该成员保存的内容会随之删除。",
+        GuardFact::NodeLost { .. } => "将不等待该节点而直接移除 Pod。如果节点只是断网，请先关闭它：旧的服务可能仍在运行。",
+        _ => "",
+    }
+}
+
+pub fn step(lost: &LostMember) -> String {
+    format!("替换成员 {} · {}", lost.myid, lost.pod)
+}
+
+pub const STEP_NOTE: &str = "删除它的 PVC 和 Pod。随后等待新成员复制完数据并开始服务。";

@@ -1,0 +1,24 @@
+//! People and what they may do: one table role × verb, bound to a part of the fleet. Deny by default; nothing else grants anything.
+
+mod account;
+mod company;
+mod credential;
+mod fresh;
+mod rights;
+mod role;
+mod scope;
+mod token;
+pub mod viewer;
+mod why;
+
+pub use account::{
+    AccountForm, AccountId, AccountKind, AccountRow, BindingId, BindingRow, PeoplePage, PeopleQuery, SessionRow, SessionsPage,
+};
+pub use company::{CompanyPage, CompanyPerson, CompanyQuery, EVERYBODY, GroupRule, GroupRuleForm, GroupRuleId, Provider};
+pub use credential::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, PemFault, Scheme, TlsFault};
+pub use fresh::Fresh;
+pub use rights::{Binding, Rights, least_of};
+pub use role::{Role, Verb, rule_book};
+pub use scope::{Scope, ScopeFault};
+pub use token::{TokenForm, TokenId, TokenRow, TokensPage};
+pub use why::{Bearing, Why, WhyQuery};

@@ -1,0 +1,224 @@
+//! On what a role counts: everything, a cluster, a namespace, or one ensemble. Written `*`, `alpha`, `alpha/orders`, `alpha/orders/zk-orders`. After a
+//! colon follows a path where it counts for the znodes below that alone: `alpha/orders:/config`.
+
+use std::{fmt, str::FromStr};
+
+use serde::{Deserialize, Serialize};
+
+use super::Verb;
+use crate::{EnsembleName, znode::ZnodePath};
+
+/// The longest name that Kubernetes knows.
+const LONGEST: usize = 253;
+
+/// A part of the fleet. Two of them are either one within the other or have nothing in common.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub enum Scope {
+    /// Every cluster, those to come as well, and what belongs to no ensemble.
+    Everything,
+    /// Every ensemble of a cluster.
+    Cluster(String),
+    /// Every ensemble of a namespace: cluster, namespace.
+    Namespace(String, String),
+    /// One ensemble, whether or not it is there.
+    Ensemble(EnsembleName),
+    /// The znodes at and below a path, in every ensemble of another scope.
+    Znodes(Box<Scope>, ZnodePath),
+}
+
+/// A text that is no scope.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "snake_case")]
+#[error(
+    "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, each with `:/path` where it is about znodes alone"
+)]
+pub struct ScopeFault;
+
+impl Scope {
+    /// Whether an ensemble stands within it.
+    pub fn covers(&self, name: &EnsembleName) -> bool {
+        match self {
+            Scope::Everything => true,
+            Scope::Cluster(cluster) => *cluster == name.cluster,
+            Scope::Namespace(cluster, namespace) => *cluster == name.cluster && *namespace == name.namespace,
+            Scope::Ensemble(own) => own == name,
+            Scope::Znodes(within, _) => within.covers(name),
+        }
+    }
+
+    /// Whether all of the other stands within it.
+    pub fn contains(&self, other: &Scope) -> bool {
+        let ensembles = self.parts().iter().zip(other.parts()).all(|(own, other)| own.is_none() || *own == other);
+        let znodes = self.path().is_none_or(|own| other.path().is_some_and(|other| own.holds(other)));
+        ensembles && znodes
+    }
+
+    /// What two scopes have in common, or nothing.
+    pub fn meet(&self, other: &Scope) -> Option<Scope> {
+        let (own, others) = (self.ensembles(), other.ensembles());
+        let ensembles = narrower(own, others, Scope::contains)?;
+        let path = match (self.path(), other.path()) {
+            (Some(own), Some(other)) => Some(narrower(own, other, ZnodePath::holds)?),
+            (own, other) => own.or(other),
+        };
+        Some(ensembles.clone().below(path.cloned()))
+    }
+
+    /// What a role on it gives of a verb: where a path is named, znodes, and the sight of their ensembles.
+    pub fn of(&self, verb: Verb) -> Option<Scope> {
+        match (self, verb) {
+            (Scope::Znodes(within, _), Verb::View) => Some((**within).clone()),
+            (Scope::Znodes(..), verb) if !verb.is_of_znodes() => None,
+            _ => Some(self.clone()),
+        }
+    }
+
+    /// The path below which it counts, where it counts for znodes alone.
+    pub const fn path(&self) -> Option<&ZnodePath> {
+        if let Scope::Znodes(_, path) = self { Some(path) } else { None }
+    }
+
+    /// The same without a path.
+    pub fn ensembles(&self) -> &Scope {
+        if let Scope::Znodes(within, _) = self { within } else { self }
+    }
+
+    /// The same for the znodes at and below a path alone. At the root that is all of it.
+    #[must_use]
+    pub fn below(self, path: Option<ZnodePath>) -> Scope {
+        match path.filter(|path| *path != ZnodePath::root()) {
+            Some(path) => Scope::Znodes(Box::new(self), path),
+            None => self,
+        }
+    }
+
+    /// Cluster, namespace, ensemble, as far as it names them.
+    pub fn parts(&self) -> [Option<&str>; 3] {
+        match self {
+            Scope::Everything => [None; 3],
+            Scope::Cluster(cluster) => [Some(cluster), None, None],
+            Scope::Namespace(cluster, namespace) => [Some(cluster), Some(namespace), None],
+            Scope::Ensemble(name) => [Some(&name.cluster), Some(&name.namespace), Some(&name.name)],
+            Scope::Znodes(within, _) => within.parts(),
+        }
+    }
+
+    /// From its parts; a part without the one before it names nothing.
+    pub fn from_parts(cluster: Option<String>, namespace: Option<String>, ensemble: Option<String>) -> Result<Self, ScopeFault> {
+        match (cluster, namespace, ensemble) {
+            (None, None, None) => Ok(Scope::Everything),
+            (Some(cluster), None, None) => Ok(Scope::Cluster(cluster)),
+            (Some(cluster), Some(namespace), None) => Ok(Scope::Namespace(cluster, namespace)),
+            (Some(cluster), Some(namespace), Some(name)) => Ok(Scope::Ensemble(EnsembleName::new(cluster, namespace, name))),
+            _ => Err(ScopeFault),
+        }
+    }
+}
+
+impl fmt::Display for Scope {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let named: Vec<&str> = self.parts().into_iter().flatten().collect();
+        if named.is_empty() { f.write_str("*") } else { f.write_str(&named.join("/")) }?;
+        self.path().map_or(Ok(()), |path| write!(f, ":{path}"))
+    }
+}
+
+impl FromStr for Scope {
+    type Err = ScopeFault;
+
+    fn from_str(text: &str) -> Result<Self, ScopeFault> {
+        let text = text.trim();
+        if let Some((within, path)) = text.split_once(':') {
+            return Ok(within.parse::<Scope>()?.below(Some(ZnodePath::parse(path).map_err(|_| ScopeFault)?)));
+        }
+        if text == "*" {
+            return Ok(Scope::Everything);
+        }
+        let mut parts = text.split('/').map(|part| is_name(part).then(|| part.to_owned()).ok_or(ScopeFault));
+        let (cluster, namespace, ensemble) = (parts.next().transpose()?, parts.next().transpose()?, parts.next().transpose()?);
+        match parts.next() {
+            None => Scope::from_parts(cluster, namespace, ensemble),
+            Some(_) => Err(ScopeFault),
+        }
+    }
+}
+
+fn narrower<'a, T>(one: &'a T, other: &'a T, holds: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
+    if holds(one, other) { Some(other) } else { holds(other, one).then_some(one) }
+}
+
+fn is_name(part: &str) -> bool {
+    (1..=LONGEST).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+}
+
+impl TryFrom<String> for Scope {
+    type Error = ScopeFault;
+
+    fn try_from(text: String) -> Result<Self, ScopeFault> {
+        text.parse()
+    }
+}
+
+impl From<Scope> for String {
+    fn from(scope: Scope) -> Self {
+        scope.to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn scope(text: &str) -> Scope {
+        text.parse().unwrap()
+    }
+
+    #[test]
+    fn a_scope_is_written_as_it_is_read() {
+        for text in ["*", "alpha", "alpha/orders", "alpha/orders/zk-orders", "*:/config", "alpha/orders:/config/a:b"] {
+            assert_eq!(scope(text).to_string(), text);
+        }
+        assert_eq!(scope("alpha:/"), scope("alpha"));
+        for text in
+            ["", "/", "alpha/", "a/b/c/d", "*/orders", "alpha/or ders", "alpha//zk", "alpha:config", "alpha:", ":/config", "alpha:/a/"]
+        {
+            assert_eq!(text.parse::<Scope>(), Err(ScopeFault), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_namesake_in_another_cluster_or_namespace_is_not_covered() {
+        let orders = EnsembleName::new("alpha", "orders", "zk");
+        assert!(["*", "alpha", "alpha/orders", "alpha/orders/zk"].iter().all(|text| scope(text).covers(&orders)));
+        assert!(!["beta", "alpha/order", "beta/orders", "alpha/orders/zk-2"].iter().any(|text| scope(text).covers(&orders)));
+    }
+
+    #[test]
+    fn two_scopes_have_the_narrower_one_in_common_or_nothing() {
+        assert_eq!(scope("*").meet(&scope("alpha/orders")), Some(scope("alpha/orders")));
+        assert_eq!(scope("alpha/orders/zk").meet(&scope("alpha")), Some(scope("alpha/orders/zk")));
+        assert_eq!(scope("alpha/orders").meet(&scope("alpha/search")), None);
+        assert_eq!(scope("alpha").meet(&scope("beta/orders")), None);
+    }
+    #[test]
+    fn a_path_is_a_part_of_the_same_ensembles_without_one() {
+        assert!(
+            scope("alpha").contains(&scope("alpha/orders:/config")) && scope("alpha:/config").contains(&scope("alpha/orders:/config/a"))
+        );
+        assert!(
+            !scope("alpha:/config").contains(&scope("alpha/orders")) && !scope("alpha:/config").contains(&scope("alpha:/configuration"))
+        );
+        assert_eq!(scope("alpha:/config").meet(&scope("alpha/orders")), Some(scope("alpha/orders:/config")));
+        assert_eq!(scope("alpha:/config").meet(&scope("alpha/orders:/config/a")), Some(scope("alpha/orders:/config/a")));
+        assert_eq!(scope("alpha:/config").meet(&scope("alpha:/brokers")), None);
+    }
+
+    #[test]
+    fn with_a_path_a_role_gives_znodes_and_the_sight_of_their_ensembles() {
+        let below = scope("alpha/orders:/config");
+        assert_eq!(below.of(Verb::View), Some(scope("alpha/orders")));
+        assert_eq!(below.of(Verb::ZnodeWrite), Some(below.clone()));
+        assert!(Verb::ALL.into_iter().filter(|verb| *verb != Verb::View && !verb.is_of_znodes()).all(|verb| below.of(verb).is_none()));
+    }
+}

@@ -1,0 +1,94 @@
+//! Volumes that outlived their ensemble. Its name is free for one that takes them over.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    EnsembleName, Timestamp,
+    action::size::SizeFault,
+    ensemble::{driver::DriverKind, member::Volume},
+};
+
+/// The volumes of an ensemble that is gone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptVolumes {
+    /// The ensemble that had them.
+    pub ensemble: EnsembleName,
+    /// In the order of its members.
+    pub volumes: Vec<Volume>,
+    /// Since when the oldest is there.
+    pub made: Option<Timestamp>,
+    /// Whether an operator made them. Servers find their data only where those are that wrote it.
+    pub by_operator: bool,
+    /// The number of voters at the deletion, if Menagerie recorded it. A scale-down can leave more volumes than that.
+    #[serde(default)]
+    pub last_size: Option<u16>,
+}
+
+impl KeptVolumes {
+    /// Returns the size to offer: the last one, or else one member per volume. `None` if neither fits the volumes.
+    pub fn members(&self) -> Option<u16> {
+        self.last_size.into_iter().chain([self.volumes.len() as u16]).find(|members| self.fits(*members))
+    }
+
+    /// Whether an ensemble of this size can take the volumes over. Any other size might lack a quorum of the voters on them.
+    pub fn fits(&self, members: u16) -> bool {
+        let is_known_size = self.last_size == Some(members) || usize::from(members) == self.volumes.len();
+        let has_volume =
+            |ordinal: u16| self.volumes.get(usize::from(ordinal)).is_some_and(|volume| volume.claim.ends_with(&format!("-{ordinal}")));
+        let is_majority = self.last_size.is_none_or(|last| members > last / 2);
+        is_known_size && is_majority && SizeFault::of(members).is_none() && (0..members).all(has_volume)
+    }
+
+    /// Whether who runs ensembles this way finds the data.
+    pub const fn suits(&self, driver: DriverKind) -> bool {
+        matches!((self.by_operator, driver), (false, DriverKind::StatefulSet) | (true, DriverKind::Pravega | DriverKind::OpenSaola))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn as_many_members_take_them_over_as_had_one() {
+        let kept = |claims: &[&str]| KeptVolumes {
+            ensemble: EnsembleName::new("alpha", "prod", "zk"),
+            volumes: claims
+                .iter()
+                .map(|claim| Volume { claim: (*claim).into(), phase: "Bound".into(), size: None, storage_class: None, deleting: false })
+                .collect(),
+            made: None,
+            by_operator: false,
+            last_size: None,
+        };
+        assert_eq!(kept(&["data-zk-0", "data-zk-1", "data-zk-2"]).members(), Some(3));
+        assert_eq!(kept(&["data-zk-0"]).members(), Some(1));
+        assert_eq!(kept(&["data-zk-0", "data-zk-1"]).members(), None, "no ensemble of two is made");
+        assert_eq!(kept(&["data-zk-0", "data-zk-2", "data-zk-3"]).members(), None, "one lacks");
+    }
+
+    #[test]
+    fn last_size_is_offered_if_its_volumes_exist() {
+        let volume = |ordinal: &u16| Volume {
+            claim: format!("data-zk-{ordinal}"),
+            phase: "Bound".into(),
+            size: None,
+            storage_class: None,
+            deleting: false,
+        };
+        let kept = |ordinals: &[u16], last_size| KeptVolumes {
+            ensemble: EnsembleName::new("alpha", "prod", "zk"),
+            volumes: ordinals.iter().map(volume).collect(),
+            made: None,
+            by_operator: true,
+            last_size,
+        };
+        let shrunk = kept(&[0, 1, 2, 3, 4], Some(3));
+        assert_eq!(shrunk.members(), Some(3));
+        assert_eq!([1, 3, 5, 7].map(|members| shrunk.fits(members)), [false, true, true, false]);
+        assert_eq!(kept(&[0, 1, 2, 4], Some(3)).members(), Some(3));
+        assert_eq!(kept(&[0, 2, 3, 4], Some(3)).members(), None);
+        assert_eq!(kept(&[0], Some(3)).members(), None, "one of three voters elects no leader");
+        assert!(!kept(&[0, 1, 2, 3, 4], None).fits(3), "the volumes may list five voters");
+    }
+}

@@ -1,0 +1,154 @@
+//! The rules, with what holds where nobody set anything else. Those of OpenSaola's package keep its limits and durations.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ensemble::gauge::Gauge;
+
+/// What can fire. Of the first five, the worse one speaks for the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Rule {
+    NoQuorum,
+    AtRisk,
+    MemberDown,
+    Degraded,
+    Unreachable,
+    Latency,
+    #[serde(rename = "outstanding_requests")]
+    Outstanding,
+    PendingSyncs,
+    FileDescriptors,
+    Volume,
+    Cpu,
+    Memory,
+    Connections,
+    Heap,
+    Epoch,
+    VolumeFills,
+    Certificate,
+    Clock,
+    ClusterSilent,
+    Network,
+    Database,
+}
+
+/// How urgent, the most first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Severity {
+    /// Worth waking somebody.
+    Critical,
+    /// It can wait for the morning.
+    #[default]
+    Warning,
+}
+
+impl Severity {
+    /// The word for programs.
+    pub const fn key(self) -> &'static str {
+        match self {
+            Self::Critical => "critical",
+            Self::Warning => "warning",
+        }
+    }
+}
+
+impl Rule {
+    /// All of them, in their order.
+    pub const ALL: [Self; 21] = [
+        Self::NoQuorum,
+        Self::AtRisk,
+        Self::MemberDown,
+        Self::Degraded,
+        Self::Unreachable,
+        Self::Latency,
+        Self::Outstanding,
+        Self::PendingSyncs,
+        Self::FileDescriptors,
+        Self::Volume,
+        Self::Cpu,
+        Self::Memory,
+        Self::Connections,
+        Self::Heap,
+        Self::Epoch,
+        Self::VolumeFills,
+        Self::Certificate,
+        Self::Clock,
+        Self::ClusterSilent,
+        Self::Network,
+        Self::Database,
+    ];
+
+    /// Its word, how urgent it is, the seconds for which it must hold, and its number with the limit.
+    const fn row(self) -> (&'static str, Severity, u32, Option<(Gauge, u32)>) {
+        use Severity::{Critical, Warning};
+        match self {
+            Self::NoQuorum => ("no_quorum", Critical, 15, None),
+            Self::AtRisk => ("at_risk", Critical, 60, None),
+            Self::MemberDown => ("member_down", Warning, 60, None),
+            Self::Degraded => ("degraded", Warning, 300, None),
+            Self::Unreachable => ("unreachable", Warning, 120, None),
+            Self::Latency => ("latency", Warning, 60, Some((Gauge::Latency, 10))),
+            Self::Outstanding => ("outstanding_requests", Warning, 60, Some((Gauge::Outstanding, 10))),
+            Self::PendingSyncs => ("pending_syncs", Warning, 60, Some((Gauge::PendingSyncs, 10))),
+            Self::FileDescriptors => ("file_descriptors", Critical, 60, Some((Gauge::FileDescriptors, 85))),
+            Self::Volume => ("volume", Warning, 60, Some((Gauge::Volume, 70))),
+            Self::Cpu => ("cpu", Warning, 300, Some((Gauge::Cpu, 80))),
+            Self::Memory => ("memory", Warning, 300, Some((Gauge::Memory, 80))),
+            Self::Connections => ("connections", Warning, 60, Some((Gauge::ConnectionLimit, 80))),
+            Self::Heap => ("heap", Warning, 300, Some((Gauge::Heap, 33))),
+            Self::Epoch => ("epoch", Warning, 300, Some((Gauge::Epoch, 90))),
+            Self::VolumeFills => ("volume_fills", Warning, 900, Some((Gauge::VolumeLeft, 7))),
+            Self::Certificate => ("certificate", Warning, 300, Some((Gauge::CertificateLeft, 14))),
+            Self::Clock => ("clock", Warning, 900, Some((Gauge::ClockOffset, 5))),
+            Self::ClusterSilent => ("cluster_silent", Warning, 60, None),
+            Self::Network => ("network", Critical, 60, None),
+            Self::Database => ("database", Warning, 60, None),
+        }
+    }
+
+    /// The word in addresses, messages and the database.
+    pub const fn key(self) -> &'static str {
+        self.row().0
+    }
+
+    /// Its name in Prometheus and Alertmanager: `ZooKeeperNoQuorum`.
+    pub fn alert_name(self) -> String {
+        format!("{}{self:?}", if self.is_of_ensemble() { "ZooKeeper" } else { "Menagerie" })
+    }
+
+    /// The rule with that word.
+    pub fn from_key(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|rule| rule.key() == key)
+    }
+
+    /// How urgent it is.
+    pub const fn severity(self) -> Severity {
+        self.row().1
+    }
+
+    /// Seconds for which it must hold.
+    pub const fn for_s(self) -> u32 {
+        self.row().2
+    }
+
+    /// The number that it watches.
+    pub fn gauge(self) -> Option<Gauge> {
+        self.row().3.map(|(gauge, _)| gauge)
+    }
+
+    /// The limit of that number.
+    pub fn limit(self) -> Option<u32> {
+        self.row().3.map(|(_, limit)| limit)
+    }
+
+    /// Whether it is about the verdict.
+    pub fn is_of_health(self) -> bool {
+        self <= Self::Unreachable
+    }
+
+    /// Whether it is about one ensemble, and not a cluster or Menagerie itself.
+    pub fn is_of_ensemble(self) -> bool {
+        self < Self::ClusterSilent
+    }
+}

@@ -1,0 +1,77 @@
+//! What an event was about where that is no ensemble: read from the state that it recorded.
+
+use serde_json::Value;
+
+use super::AuditEvent;
+use crate::access::Binding;
+
+/// The words by which recorded states name what was changed, the narrowest first.
+const SUBJECTS: [&str; 10] = ["znode", "token", "group", "account", "credential", "operator", "package", "alerts", "receiver", "link"];
+
+/// A znode, an account, a token, a group, a credential, an operator, a package, alerts, a receiver or a link, with the role that it was given or lost.
+#[derive(Clone, Debug, PartialEq)]
+pub struct About {
+    /// Its name.
+    pub subject: String,
+    /// The role with its scope.
+    pub binding: Option<Binding>,
+}
+
+impl AuditEvent {
+    /// What it was about, as far as that was recorded.
+    pub fn about(&self) -> Option<About> {
+        let state: Value = serde_json::from_str(self.after.as_deref().or(self.before.as_deref())?).ok()?;
+        let subject = SUBJECTS.iter().find_map(|word| state.get(*word)?.as_str())?.to_owned();
+        let binding = serde_json::from_value(state.get("binding").unwrap_or(&state).clone()).ok();
+        Some(About { subject, binding })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{
+        super::{AuditAction, AuditResult},
+        *,
+    };
+    use crate::Timestamp;
+
+    fn about(before: Option<&str>, after: Option<&str>) -> Option<(String, Option<String>)> {
+        let event = AuditEvent {
+            number: 1,
+            at: Timestamp::from_ms(0),
+            ended_at: None,
+            actor: "mei".into(),
+            action: AuditAction::BindRole,
+            ensemble: None,
+            result: AuditResult::Done,
+            reason: None,
+            refusal: None,
+            origin: String::new(),
+            request_id: String::new(),
+            operation: None,
+            before: before.map(str::to_owned),
+            after: after.map(str::to_owned),
+            hash: String::new(),
+            token: None,
+        };
+        let binding = |about: &About| about.binding.as_ref().map(|binding| format!("{} {}", binding.role.key(), binding.scope));
+        event.about().map(|about| (about.subject.clone(), binding(&about)))
+    }
+
+    #[test]
+    fn an_event_names_the_account_the_token_and_the_role() {
+        let told = |subject: &str, binding: Option<&str>| Some((subject.to_owned(), binding.map(str::to_owned)));
+        let bound = r#"{"account":"lin","role":"viewer","scope":"alpha/orders"}"#;
+        assert_eq!(about(None, Some(bound)), told("lin", Some("viewer alpha/orders")));
+        assert_eq!(about(Some(bound), None), told("lin", Some("viewer alpha/orders")));
+        let added = r#"{"account":"lin","kind":"person","binding":{"role":"admin","scope":"*"}}"#;
+        assert_eq!(about(None, Some(added)), told("lin", Some("admin *")));
+        assert_eq!(about(None, Some(r#"{"account":"lin","kind":"person","binding":null}"#)), told("lin", None));
+        let token = r#"{"account":"lin","token":"ci","hint":"mng_ab","role":"operator","scope":"alpha"}"#;
+        assert_eq!(about(None, Some(token)), told("ci", Some("operator alpha")));
+        assert_eq!(about(None, Some(r#"{"cluster":"alpha","package":"zookeeper-1.3.1"}"#)), told("zookeeper-1.3.1", None));
+        assert_eq!(about(None, None), None);
+        assert_eq!(about(None, Some(r#"{"issuer":"https://login.example","groups":["ops"]}"#)), None);
+        assert_eq!(about(None, Some("no JSON")), None);
+    }
+}

@@ -1,0 +1,71 @@
+//! The logs of an ensemble's members, merged by time, a page at a time.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{EnsembleName, Timestamp, ensemble::log::LogEntry};
+
+/// What the address asks for. An empty field leaves nothing out, except for `probes`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LogQuery {
+    /// One member's pod.
+    pub pod: String,
+    /// The least level.
+    pub level: String,
+    /// What entries contain, in capitals or not.
+    pub text: String,
+    /// `true` adds the lines that health checks cause.
+    pub probes: String,
+    /// From this time on.
+    pub since: String,
+    /// Before this time.
+    pub before: String,
+}
+
+/// The newest entries that match.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LogPage {
+    /// The ensemble.
+    pub ensemble: EnsembleName,
+    /// The pods of all its members.
+    pub pods: Vec<String>,
+    /// Newest first.
+    pub entries: Vec<LogEntry>,
+    /// Whether more entries match.
+    pub has_older: bool,
+    /// Pods whose log could not be read, each with the reason.
+    pub unread: Vec<(String, String)>,
+    /// When.
+    pub read_at: Timestamp,
+}
+
+impl LogPage {
+    /// Entries of a page.
+    pub const SIZE: usize = 200;
+
+    /// Takes entries in. One that is there already is replaced: its stack trace may have grown.
+    pub fn add(&mut self, mut entries: Vec<LogEntry>) {
+        entries.append(&mut self.entries);
+        entries.sort_by(|one, other| other.key().cmp(&one.key()));
+        entries.dedup_by(|one, other| one.key() == other.key());
+        self.has_older |= entries.len() > Self::SIZE;
+        entries.truncate(Self::SIZE);
+        self.entries = entries;
+    }
+
+    /// Takes in what was read later. While a log is missing the page stays as old as it was, so that its entries are asked for again.
+    pub fn join(&mut self, newer: Self) {
+        self.add(newer.entries);
+        self.has_older |= newer.has_older;
+        self.unread = newer.unread;
+        if self.unread.is_empty() {
+            self.read_at = newer.read_at;
+        }
+    }
+
+    /// The `before` of the next page.
+    pub fn older(&self) -> Option<String> {
+        let last = self.entries.last().filter(|_| self.has_older)?;
+        Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))
+    }
+}

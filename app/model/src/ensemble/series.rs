@@ -1,0 +1,200 @@
+//! Numbers of members over time. A point is the peak of its interval, so a short spike survives however coarse a series gets, and merging twice does no harm.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{Cell, MyId, Timestamp};
+
+/// What is measured. The numbers are stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Metric {
+    /// An index into [`ROLES`].
+    Role = 0,
+    /// The mean time of requests between two polls, in tenths of a millisecond.
+    Latency = 1,
+    /// Requests that wait.
+    Outstanding = 2,
+    /// Transactions behind the leader.
+    Lag = 3,
+    /// Clients.
+    Connections = 4,
+    /// Znodes.
+    Znodes = 5,
+    /// Data in kB.
+    Bytes = 6,
+    /// The mean time of fsyncs between two polls, in tenths of a millisecond.
+    Fsync = 7,
+    /// Heap in use, in MB.
+    Heap = 8,
+}
+
+/// Of two roles within one interval the later one here stays. The order is stored.
+pub const ROLES: [Cell; 8] =
+    [Cell::Stopped, Cell::Follower, Cell::Leader, Cell::Unknown, Cell::Lagging, Cell::Syncing, Cell::Electing, Cell::Down];
+
+impl Metric {
+    /// All of them, by their numbers.
+    pub const ALL: [Self; 9] =
+        [Self::Role, Self::Latency, Self::Outstanding, Self::Lag, Self::Connections, Self::Znodes, Self::Bytes, Self::Fsync, Self::Heap];
+
+    /// Those that are quantities.
+    pub fn charted() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(|metric| *metric != Self::Role)
+    }
+
+    /// A value in milliseconds, in bytes, or as a count.
+    pub fn in_base_unit(self, value: u32) -> f64 {
+        match self {
+            Self::Latency | Self::Fsync => f64::from(value) / 10.0,
+            Self::Bytes => f64::from(value) * 1e3,
+            Self::Heap => f64::from(value) * 1e6,
+            _ => value.into(),
+        }
+    }
+}
+
+/// One metric of one member.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Line {
+    /// What.
+    pub metric: Metric,
+    /// Whose.
+    pub myid: MyId,
+    /// Nothing where nothing was measured.
+    pub values: Vec<Option<u32>>,
+}
+
+/// Lines over the same intervals.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Series {
+    /// Where the first interval begins.
+    pub from: Timestamp,
+    /// The length of each.
+    pub step_ms: i64,
+    /// How many there are.
+    pub points: usize,
+    /// By metric, then by member.
+    pub lines: Vec<Line>,
+}
+
+impl Series {
+    /// Drops the points that end before a time, and lines that have no others.
+    #[must_use]
+    pub fn without_before(mut self, since: Timestamp) -> Self {
+        let earlier = (0..self.points).take_while(|point| self.at(point + 1) <= since).count();
+        self.lines.retain_mut(|line| {
+            line.values.iter_mut().take(earlier).for_each(|value| *value = None);
+            earlier == 0 || line.values.iter().any(Option::is_some)
+        });
+        self
+    }
+
+    /// Without any value.
+    pub const fn new(from: Timestamp, span_ms: i64, step_ms: i64) -> Self {
+        Self { from, step_ms, points: (span_ms / step_ms) as usize, lines: Vec::new() }
+    }
+
+    /// Where an interval begins.
+    pub const fn at(&self, point: usize) -> Timestamp {
+        self.from.plus_ms(point as i64 * self.step_ms)
+    }
+
+    /// The time that it covers.
+    pub const fn span(&self) -> Range<Timestamp> {
+        self.from..self.at(self.points)
+    }
+
+    /// The interval of a moment.
+    pub fn point(&self, at: Timestamp) -> Option<usize> {
+        self.touched(at, 1).next()
+    }
+
+    /// The lines of a metric.
+    pub fn of(&self, metric: Metric) -> impl Iterator<Item = &Line> {
+        self.lines.iter().filter(move |line| line.metric == metric)
+    }
+
+    /// The highest value of any member in each interval.
+    pub fn peaks(&self, metric: Metric) -> Vec<Option<u32>> {
+        (0..self.points).map(|point| self.of(metric).filter_map(|line| line.values[point]).max()).collect()
+    }
+
+    /// Takes a measurement in.
+    pub fn note(&mut self, metric: Metric, myid: MyId, at: Timestamp, value: u32) {
+        if let Some(point) = self.point(at) {
+            let peak = &mut self.values(metric, myid)[point];
+            *peak = Some(value).max(*peak);
+        }
+    }
+
+    /// Takes in what a finer or coarser series has of its time.
+    pub fn merge(&mut self, other: &Self) {
+        let runs = self.runs(other);
+        for line in &other.lines {
+            let peak_of = |theirs: &Range<usize>| line.values.get(theirs.clone())?.iter().flatten().copied().max();
+            let mut taken = runs.iter().filter_map(|(theirs, own)| Some((peak_of(theirs)?, own.clone()))).peekable();
+            if taken.peek().is_some() {
+                let peaks = self.values(line.metric, line.myid);
+                taken.for_each(|(value, own)| peaks[own].iter_mut().for_each(|peak| *peak = Some(value).max(*peak)));
+            }
+        }
+    }
+
+    /// Neighbouring points of another series that touch the same points of this one, with those.
+    fn runs(&self, other: &Self) -> Vec<(Range<usize>, Range<usize>)> {
+        let mut runs: Vec<(Range<usize>, Range<usize>)> = Vec::new();
+        for point in 0..other.points {
+            let own = self.touched(other.at(point), other.step_ms);
+            match runs.last_mut() {
+                Some((theirs, same)) if *same == own => theirs.end += 1,
+                _ if own.is_empty() => {}
+                _ => runs.push((point..point + 1, own)),
+            }
+        }
+        runs
+    }
+
+    /// Takes from a series of the same intervals what this one lacks.
+    pub fn fill(&mut self, other: &Self) {
+        for line in &other.lines {
+            self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(own, theirs)| *own = own.or(*theirs));
+        }
+    }
+
+    fn touched(&self, from: Timestamp, ms: i64) -> Range<usize> {
+        let point = |ms: i64| (ms - self.from.ms()).div_euclid(self.step_ms).clamp(0, self.points as i64) as usize;
+        point(from.ms())..point(from.ms() + ms + self.step_ms - 1)
+    }
+
+    fn values(&mut self, metric: Metric, myid: MyId) -> &mut [Option<u32>] {
+        let index = self.lines.binary_search_by_key(&(metric, myid), |line| (line.metric, line.myid)).unwrap_or_else(|index| {
+            self.lines.insert(index, Line { metric, myid, values: vec![None; self.points] });
+            index
+        });
+        &mut self.lines[index].values
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn spikes_and_gaps_survive_at_every_resolution() {
+        let at = Timestamp::from_ms;
+        let mut fine = Series::new(at(100), 90, 10);
+        for (ms, value) in [(99, 500), (100, 1), (121, 80), (129, 2), (189, 0), (190, 500)] {
+            fine.note(Metric::Lag, 1, at(ms), value);
+        }
+        let (mut coarse, mut again, mut beside) =
+            (Series::new(at(100), 90, 30), Series::new(at(110), 30, 10), Series::new(at(130), 30, 30));
+        coarse.merge(&fine);
+        assert_eq!(coarse.peaks(Metric::Lag), [Some(80), None, Some(0)]);
+        again.merge(&coarse);
+        assert_eq!(again.peaks(Metric::Lag), [Some(80), Some(80), None]);
+        beside.merge(&fine);
+        assert_eq!(beside.lines, []);
+    }
+}

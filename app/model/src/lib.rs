@@ -1,0 +1,50 @@
+//! Domain types and their pure rules, shared by the server and the browser.
+//!
+//! Modules are grouped by subject. [`EnsembleStatus`] is what Menagerie knows about an ensemble, a [`plan::Plan`] is what an action would
+//! do to it, and an [`Operation`] is a confirmed plan in progress.
+//!
+//! This crate performs no I/O, reads no clock and depends on no framework. Many of its types are stored as JSON, so their serialized
+//! names must not change (`server/tests/golden`).
+
+pub mod access;
+pub mod action;
+pub mod alert;
+pub mod audit;
+pub mod backup;
+pub mod ensemble;
+pub mod error;
+pub mod fleet;
+pub mod kubernetes;
+pub mod language;
+pub mod live;
+pub mod name;
+pub mod operation;
+pub mod package;
+pub mod plan;
+pub mod shared;
+pub mod timestamp;
+pub mod znode;
+
+pub use self::{
+    access::{
+        Role, Verb,
+        viewer::{SavedView, Viewer},
+    },
+    ensemble::{
+        health::Health,
+        member::{Member, MemberState, MyId},
+        page::EnsemblePage,
+        quorum::{Cell, Quorum, Strip},
+        server_fault::ServerFault,
+        status::EnsembleStatus,
+        underway::Underway,
+        votes::Votes,
+        zxid::Zxid,
+    },
+    kubernetes::permission::Permission,
+    language::Language,
+    name::{ClusterName, EnsembleName, OperationId},
+    operation::Operation,
+    shared::Shared,
+    timestamp::Timestamp,
+};

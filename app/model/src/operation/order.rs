@@ -1,0 +1,22 @@
+//! The order of steps that have not begun.
+
+use super::{StepRecord, StepState};
+use crate::{MyId, plan::Step};
+
+/// Puts the restart of the member that leads now behind all others that have not begun, when leadership has moved since the plan was made.
+pub fn leader_last(steps: &mut [StepRecord], leader: MyId) {
+    let mut waiting: Vec<usize> = Vec::new();
+    for (index, record) in steps.iter_mut().enumerate() {
+        if let Step::RestartMember { myid, leads, .. } = &mut record.step
+            && record.state == StepState::Waiting
+        {
+            *leads = *myid == leader;
+            waiting.push(index);
+        }
+    }
+    let leads = |record: &StepRecord| matches!(record.step, Step::RestartMember { leads: true, .. });
+    let from = waiting.iter().position(|index| leads(&steps[*index]));
+    for pair in from.map(|from| waiting[from..].windows(2)).into_iter().flatten() {
+        steps.swap(pair[0], pair[1]);
+    }
+}

@@ -1,0 +1,79 @@
+//! Whether members get along with each other while some have another tick, and whether one has the time to take its data in.
+
+use crate::{
+    action::setting::{SettingChange, SettingKey, SettingsHome, Values},
+    plan::{Guard, GuardFact},
+};
+
+/// A member takes so many bytes in from the leader in a millisecond, on a slow disk.
+const BYTES_PER_MS: u64 = 10_000;
+
+/// What speaks against the times that count after a change. `values` are those that stand there, `data` the size of the data.
+pub fn timing(home: SettingsHome, values: &Values, changes: &[SettingChange], data: Option<u64>) -> Vec<Guard> {
+    let touches = |key| changes.iter().any(|change| change.key == key);
+    let now = |key| number(values.get(&key).map(String::as_str).or(home.default(key)));
+    let then = |key| match changes.iter().find(|change| change.key == key) {
+        Some(change) => number(change.after.as_deref().or(home.default(key))),
+        None => now(key),
+    };
+    let [tick, sync, init] = [SettingKey::TickTime, SettingKey::SyncLimit, SettingKey::InitLimit].map(then);
+    let falls_out = now(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old, tick), sync)| {
+        // The leader pings every half of its own tick; a follower gives up after its own tick times syncLimit. Twice that is clearly above.
+        (touches(SettingKey::TickTime) && tick * sync < old).then(|| GuardFact::TickFallsOut {
+            from: old as u32,
+            to: tick as u32,
+            least: old.div_ceil(sync.max(1)) as u32,
+        })
+    });
+    let is_touched = touches(SettingKey::TickTime) || touches(SettingKey::InitLimit);
+    let too_short = tick.zip(init).zip(data).filter(|_| is_touched).and_then(|((tick, init), data)| {
+        let (given_ms, needed_ms) = (tick * init, data / BYTES_PER_MS);
+        (given_ms < needed_ms)
+            .then_some(GuardFact::InitLimitShort { given_s: (given_ms / 1000) as u32, needed_s: (needed_ms / 1000) as u32 })
+    });
+    falls_out.map(Guard::blocks).into_iter().chain(too_short.map(Guard::warns)).collect()
+}
+
+fn number(text: Option<&str>) -> Option<u64> {
+    text?.trim().parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn change(key: SettingKey, before: &str, after: &str) -> SettingChange {
+        SettingChange { key, before: Some(before.into()), after: Some(after.into()) }
+    }
+
+    fn of(tick: &str, sync: &str, changes: &[SettingChange], data: u64) -> Vec<Guard> {
+        let values =
+            Values::from([(SettingKey::TickTime, tick.into()), (SettingKey::SyncLimit, sync.into()), (SettingKey::InitLimit, "10".into())]);
+        timing(SettingsHome::ConfigMap, &values, changes, Some(data))
+    }
+
+    #[test]
+    fn a_tick_by_which_followers_would_fall_out_between_two_pings_is_blocked_with_the_next_one_that_holds() {
+        for (from, sync, to, least) in [
+            ("2000", "2", "500", Some(1000)),
+            ("2000", "2", "1000", None),
+            ("60000", "10", "2000", Some(6000)),
+            ("2000", "10", "200", None),
+        ] {
+            let guards = of(from, sync, &[change(SettingKey::TickTime, from, to)], 0);
+            let told = guards.iter().find_map(|guard| match guard.fact {
+                GuardFact::TickFallsOut { least, .. } => Some((guard.outcome, least)),
+                _ => None,
+            });
+            assert_eq!(told, least.map(|least| (crate::plan::GuardOutcome::Blocks, least)), "{from} to {to}");
+        }
+        assert_eq!(of("2000", "10", &[change(SettingKey::SnapCount, "1", "2")], u64::MAX), [], "what is not touched is not judged");
+    }
+
+    #[test]
+    fn too_little_time_for_the_data_is_warned_of() {
+        let short = of("2000", "10", &[change(SettingKey::InitLimit, "10", "1")], 300_000_000);
+        assert_eq!(short, [Guard::warns(GuardFact::InitLimitShort { given_s: 2, needed_s: 30 })]);
+        assert_eq!(of("2000", "10", &[change(SettingKey::InitLimit, "10", "20")], 300_000_000), []);
+    }
+}

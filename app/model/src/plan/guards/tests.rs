@@ -1,0 +1,83 @@
+use crate::{
+    action::setting::{SettingChange, SettingKey},
+    ensemble::{driver::RolloutHold, owner_trouble::OwnerTrouble},
+    plan::{
+        GuardFact, GuardOutcome, NoTrigger, PlanVerdict, RestartBy,
+        example::{Example, ensemble},
+    },
+};
+
+#[test]
+fn an_operator_that_still_adds_or_removes_members_is_left_alone() {
+    let settled = || ensemble(5).run_by_an_operator();
+    let cases: [(Example, (u16, u16, u16)); 5] = [
+        // Told five, and its StatefulSet wants three so far.
+        (ensemble(3).run_by_an_operator().declaring(5), (5, 3, 3)),
+        // Told three, and five are there still.
+        (settled().declaring(3), (3, 5, 5)),
+        // All pods are there, and one has no vote yet.
+        (settled().without_a_vote(5), (5, 5, 4)),
+        // The first of three that was just made forms an ensemble of its own.
+        (ensemble(3).run_by_an_operator().without_a_vote(2).without_a_vote(3), (3, 3, 1)),
+        // A pod beyond those that are wanted has not gone yet.
+        (settled().declaring(4).wanting(4), (4, 4, 5)),
+    ];
+    for (example, (declared, wanted, voters)) in cases {
+        let object = "ZookeeperCluster orders".to_owned();
+        let fact = GuardFact::SizeUnsettled { object, declared, wanted, voters };
+        let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
+        let plans = [
+            example.restart(),
+            example.restart_by(RestartBy::Owner),
+            example.scale(7),
+            example.upgrade("3.9.4"),
+            example.configure(&change, false),
+            example.configure(&change, true),
+        ];
+        for plan in plans {
+            assert_eq!(plan.verdict, PlanVerdict::Blocked);
+            assert!(
+                plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && guard.fact == fact),
+                "{:?} {:?}",
+                plan.intent,
+                plan.guards
+            );
+        }
+    }
+    for plan in [settled().restart(), settled().restart_by(RestartBy::Owner), settled().scale(7)] {
+        assert_eq!(plan.obstacle(), None);
+    }
+    assert_eq!(ensemble(5).without_a_vote(5).restart().obstacle(), None, "our own layout has observers, which are no change of size");
+}
+
+#[test]
+fn without_the_operators_record_its_number_is_not_written() {
+    let missing = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
+    let example = ensemble(3).run_by_an_operator().troubled(missing.clone());
+    assert_eq!(example.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble: missing.clone() }));
+    assert_eq!(example.restart().obstacle(), None, "pods are deleted without the operator");
+    assert_eq!(example.restart_by(RestartBy::Owner).obstacle(), Some(&GuardFact::OwnerTroubled { trouble: missing }));
+}
+
+#[test]
+fn what_an_owner_above_writes_back_is_changed_there_and_members_restart_all_the_same() {
+    let below = || ensemble(3).run_by_an_operator().below("SolrCloud");
+    let managed = GuardFact::ManagedByOther { kind: "SolrCloud".into(), name: "umber".into() };
+    let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
+    for plan in [below().scale(5), below().upgrade("3.9.4"), below().configure(&change, false), below().delete(false)] {
+        assert_eq!((plan.verdict, plan.guards[0].outcome), (PlanVerdict::Blocked, GuardOutcome::Blocks));
+        assert!(plan.guards.iter().any(|guard| guard.fact == managed), "{:?}", plan.guards);
+    }
+    assert_ne!(below().restart().verdict, PlanVerdict::Blocked);
+}
+
+#[test]
+fn members_of_several_stateful_sets_restart_one_at_a_time_and_only_by_this_panel() {
+    let several = || ensemble(3).in_stateful_sets(3);
+    assert_ne!(several().restart().verdict, PlanVerdict::Blocked);
+    let at_once = GuardFact::NoTrigger { why: NoTrigger::Held(RolloutHold::Several { at_once: "3".into() }) };
+    assert_eq!(several().restart_by(RestartBy::Owner).obstacle(), Some(&at_once));
+    let objects = ["StatefulSet orders-1", "StatefulSet orders-2", "StatefulSet orders-3"].map(str::to_owned).to_vec();
+    assert_eq!(several().delete(false).obstacle(), Some(&GuardFact::SeveralObjects { objects }));
+    assert_ne!(ensemble(3).in_stateful_sets(1).delete(false).verdict, PlanVerdict::Blocked);
+}

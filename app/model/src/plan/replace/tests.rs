@@ -1,0 +1,116 @@
+use super::*;
+use crate::{
+    ensemble::finding::Finding,
+    plan::{
+        PlanVerdict,
+        example::{Example, ensemble, words},
+    },
+};
+
+#[test]
+fn what_is_left_of_a_lost_member_goes_and_the_others_fill_its_successor() {
+    let plan = ensemble(3).down(2).replace(2);
+    assert_eq!(words(&plan), ["check", "replace 2", "watch"]);
+    let gone: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
+    assert_eq!(gone, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the claim first, or the new pod could have it");
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
+    assert_eq!(plan.verdict, PlanVerdict::Warned, "its data is deleted");
+}
+
+#[test]
+fn the_others_must_hold_a_quorum_under_one_leader() {
+    let cases: [(Example, MyId, Option<GuardFact>); 8] = [
+        (ensemble(5).down(2).down(3), 2, None),
+        (ensemble(5).down(2).down(3).down(4), 2, Some(GuardFact::OthersServe { serving: 2, needed: 3 })),
+        (ensemble(2).down(2), 2, Some(GuardFact::OthersServe { serving: 1, needed: 2 })),
+        (ensemble(3), 2, Some(GuardFact::MemberServes { myid: 2 })),
+        (ensemble(3).down(2), 4, Some(GuardFact::NoSuchMember { myid: 4 })),
+        (ensemble(3).scaled_beside(2), 3, Some(GuardFact::MemberUnwanted { myid: 3, replicas: 2 })),
+        (ensemble(3).by_template("a").tried(2, "b"), 2, Some(GuardFact::NeverServed { what: Untried::Template })),
+        (ensemble(3).down(2).owned_by("Kafka"), 2, Some(GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() })),
+    ];
+    for (example, myid, fact) in cases {
+        assert_eq!(example.replace(myid).obstacle().cloned(), fact, "{:?}", example.replace(myid).guards);
+        assert_eq!(obstacle(&example.situation(), myid), fact);
+    }
+    let alone = ensemble(1).down(1).replace(1);
+    assert!(alone.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "nobody has its data");
+    let differs = Finding::ZnodeCountDiffers { myid: 3, znodes: 1, leader_znodes: 900 };
+    assert!(matches!(ensemble(3).down(2).finding(differs).replace(2).obstacle(), Some(GuardFact::DataDiffers { .. })));
+}
+
+#[test]
+fn the_one_whose_data_differs_gets_that_of_the_others_although_it_serves() {
+    let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
+    let odd = ensemble(3).led_by(1).finding(differs(3));
+    let plan = odd.replace(3);
+    assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::OneDiffers { myid: 3 })));
+    assert_eq!(candidate(&odd.situation()), Some(3));
+    assert!(matches!(odd.replace(2).obstacle(), Some(GuardFact::DataDiffers { myid: 3 })), "it is no way to lose a good one");
+    // The leader is the odd one where all others differ from it in the same way.
+    let leader = ensemble(3).led_by(1).finding(differs(2)).finding(differs(3));
+    assert_eq!((leader.replace(1).obstacle(), candidate(&leader.situation())), (None, Some(1)));
+    assert!(matches!(leader.replace(3).obstacle(), Some(GuardFact::DataDiffers { .. })));
+    let count = |myid, znodes| Finding::ZnodeCountDiffers { myid, znodes, leader_znodes: 900 };
+    let three = ensemble(3).led_by(1).finding(count(2, 5)).finding(count(3, 6));
+    assert!((1..=3).all(|myid| three.replace(myid).obstacle().is_some()), "nobody agrees with anybody");
+    // Without it the other one has no quorum.
+    assert!(ensemble(2).led_by(1).finding(differs(2)).replace(2).obstacle().is_some());
+}
+
+#[test]
+fn one_that_tried_a_template_is_replaced_where_no_repair_puts_that_back() {
+    let tried = || ensemble(3).by_template("a").tried(2, "b");
+    for example in [tried().other_layout(), tried().run_by_an_operator(), tried().run_by_stackable()] {
+        assert_eq!(example.replace(2).obstacle(), None, "its volume may have gone with its node");
+    }
+}
+
+#[test]
+fn a_server_without_a_vote_is_replaced_while_the_only_voter_serves() {
+    let shrinking = ensemble(3).without_a_vote(2).without_a_vote(3).down(2);
+    assert_eq!(shrinking.replace(2).obstacle(), None);
+    assert_eq!(shrinking.down(1).replace(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }));
+}
+
+#[test]
+fn a_member_whose_volume_is_lost_is_replaced_although_it_still_serves() {
+    let mut lost = ensemble(3);
+    if let Some(volume) = &mut lost.status.members[2].volume {
+        volume.phase = "Lost".into();
+    }
+    assert_eq!(lost.replace(3).obstacle(), None);
+    assert_eq!(candidate(&lost.situation()), Some(3));
+    assert_eq!(candidate(&ensemble(3).situation()), None, "nothing is offered while all is well");
+    assert_eq!(candidate(&ensemble(3).by_template("a").tried(2, "b").situation()), None, "one that only tried a template is repaired");
+}
+
+#[test]
+fn an_operators_ensemble_and_others_statefulsets_are_served_alike() {
+    for example in
+        [ensemble(3).run_by_an_operator(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).other_layout()]
+    {
+        assert_eq!(example.down(3).replace(3).obstacle(), None);
+    }
+}
+
+#[test]
+fn the_member_that_is_replaced_is_not_missed_when_the_guards_are_looked_at_again() {
+    assert_eq!(super::super::restart::first(&ensemble(3).down(2).replace(2)), Some(2));
+}
+
+#[test]
+fn claim_of_the_transaction_log_goes_with_the_data() {
+    let mut member = ensemble(3).status.members.remove(0);
+    let claim = |template: &str| format!("{template}-{}", member.pod);
+    let (backups, txn_log) = (claim("backup-data"), claim("datalogdir"));
+    member.storage.beside = vec![backups, txn_log.clone()];
+    member.storage.log = Place::Claim { claim: txn_log.clone(), deleting: false };
+    assert_eq!(log_claim(&member), Some(&txn_log));
+    member.storage.log = Place::Unknown;
+    assert_eq!(log_claim(&member), Some(&txn_log));
+    member.storage.data = Place::Outside;
+    member.storage.log = Place::Outside;
+    assert_eq!(log_claim(&member), None);
+}

@@ -1,0 +1,254 @@
+use crate::{
+    Cell, MyId, OperationId, Permission, Votes,
+    ensemble::finding::{DownCause, Finding},
+    operation::{StepRecord, StepState, leader_last},
+    plan::{
+        Guard, GuardFact, GuardOutcome, Plan, PlanVerdict, RestartBy, Step,
+        example::{Example, ensemble, words},
+    },
+};
+
+fn blocked_by(plan: &Plan) -> &GuardFact {
+    assert_eq!(plan.verdict, PlanVerdict::Blocked);
+    plan.obstacle().unwrap()
+}
+
+#[test]
+fn followers_restart_one_by_one_and_the_leader_last() {
+    assert_eq!(words(&ensemble(3).led_by(2).restart()), ["check", "restart 1", "restart 3", "restart 2 leader", "watch"]);
+}
+
+#[test]
+fn a_member_that_answers_without_serving_goes_first_and_an_observer_before_the_followers() {
+    let plan = ensemble(5).led_by(1).without_a_vote(5).not_serving(4).restart();
+    assert_eq!(words(&plan), ["check", "restart 4", "restart 5", "restart 2", "restart 3", "restart 1 leader", "watch"]);
+    assert_eq!(plan.verdict, PlanVerdict::Warned);
+    assert!(plan.guards.iter().any(|g| matches!(g.fact, GuardFact::VoterRestartsFirst { myid: 4 })));
+    assert_eq!(super::first(&plan), Some(4));
+}
+
+#[test]
+fn a_voter_that_is_down_blocks() {
+    let plan = ensemble(5).down(4).restart();
+    assert!(matches!(blocked_by(&plan), GuardFact::VoterDown { myid: 4, cause: Some(_) }));
+}
+
+#[test]
+fn two_voters_that_do_not_serve_block_although_each_alone_would_not() {
+    let plan = ensemble(5).not_serving(4).not_serving(5).restart();
+    assert_eq!(plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Blocks).count(), 2);
+}
+
+#[test]
+fn each_obstacle_is_named() {
+    let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
+    let differs = Finding::ZnodeCountDiffers { myid: 2, znodes: 5, leader_znodes: 400 };
+    let two = Finding::TwoLeaders { members: vec![1, 2] };
+    let missing = Permission::of("delete", "", "pods");
+    let may_not = GuardFact::PanelMayNot { cluster: "alpha".into(), namespace: "prod".into(), missing: vec![missing.clone()] };
+    let cases: [(Example, GuardFact); 8] = [
+        (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
+        (ensemble(3).unreachable(3), GuardFact::StateUnknown),
+        (ensemble(3).led_by(9), GuardFact::OneLeader { leader: None }),
+        (ensemble(3).finding(two), GuardFact::OneLeader { leader: None }),
+        (ensemble(3).finding(differs), GuardFact::DataDiffers { myid: 2 }),
+        (ensemble(3).finding(rollout), GuardFact::NoRollout { running: true }),
+        (ensemble(3).without(missing), may_not),
+        (ensemble(3).busy(), GuardFact::NoOtherOperation { running: Some(OperationId("op".into())) }),
+    ];
+    for (example, fact) in cases {
+        assert_eq!(*blocked_by(&example.restart()), fact);
+    }
+}
+
+#[test]
+fn a_healthy_ensemble_is_warned_of_one_election_only() {
+    let plan = ensemble(3).restart();
+    assert_eq!(plan.verdict, PlanVerdict::Warned);
+    let warned: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
+    assert_eq!(warned, [&GuardFact::WritesPause { seconds: 2 }]);
+}
+
+#[test]
+fn a_single_member_is_away_while_it_restarts() {
+    let plan = ensemble(1).restart();
+    assert_eq!(words(&plan), ["check", "restart 1 leader", "watch"]);
+    assert!(plan.guards.iter().any(|g| g.fact == GuardFact::SingleMemberAway));
+    assert_eq!(plan.steps[1].during.voters, [Cell::Syncing]);
+    assert_eq!(plan.after.voters, [Cell::Leader]);
+}
+
+#[test]
+fn on_delete_is_told_and_does_not_warn_and_what_waits_for_a_restart_does_not_block_it() {
+    let of_others = ensemble(3).other_layout().on_delete().finding(Finding::RestartNeeded { waiting: 3 }).restart();
+    assert_eq!(of_others.obstacle(), None);
+    let told = |plan: &Plan| plan.guards.iter().find(|g| matches!(g.fact, GuardFact::UpdateStrategy { .. })).map(|g| g.outcome);
+    assert_eq!(told(&of_others), Some(GuardOutcome::Passes));
+    assert_eq!(told(&ensemble(3).on_delete().restart()), None, "our own layout is meant to have it");
+}
+
+/// Every ensemble of three to seven voters, every leader, with all serving or any one member in any one trouble.
+fn starts() -> Vec<Example> {
+    let troubles: [fn(Example, MyId) -> Example; 5] =
+        [|e, _| e, |e, m| e.down(m), |e, m| e.not_serving(m), |e, m| e.unreachable(m), |e, m| e.without_a_vote(m)];
+    let mut all = Vec::new();
+    for voters in 3..=7 {
+        for leader in 1..=voters {
+            for member in 1..=voters {
+                all.extend(troubles.iter().map(|trouble| trouble(ensemble(voters).led_by(leader), member)));
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn no_step_of_a_plan_that_may_be_asked_for_leaves_fewer_serving_voters_than_needed() {
+    let mut asked = 0;
+    for start in starts() {
+        let plan = start.restart();
+        // Of two voters both are needed; that plan says so and is tested apart.
+        if plan.verdict == PlanVerdict::Blocked || plan.now.voters.len() < 3 {
+            continue;
+        }
+        asked += 1;
+        for planned in &plan.steps {
+            assert!(planned.during.quorum().holds(), "{:?} of {:?} during {:?}", planned.step, plan.now, planned.during);
+        }
+        let restarted = words(&plan).iter().filter(|w| w.starts_with("restart")).count();
+        assert_eq!(restarted, start.status.members.len(), "every member restarts exactly once");
+        let leader_at = words(&plan).iter().position(|w| w.ends_with("leader")).unwrap();
+        assert_eq!(leader_at, plan.steps.len() - 2, "the leader is the last to restart");
+    }
+    assert!(asked > 200, "{asked} plans were looked at");
+}
+
+#[test]
+fn two_voters_have_none_to_spare_and_the_plan_says_so() {
+    let plan = ensemble(2).restart();
+    assert!(!plan.steps[1].during.quorum().holds());
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
+}
+
+/// One group in which voter 1 has five of seven votes.
+fn heavy() -> Votes {
+    Votes::weighed(vec![vec![(1, 5), (2, 1), (3, 1)]])
+}
+
+#[test]
+fn a_member_whose_weight_alone_decides_stops_the_ensemble_and_the_plan_says_so() {
+    let plan = ensemble(3).led_by(3).weighing(heavy()).restart();
+    let stops = GuardFact::QuorumStops { pods: vec!["orders-0".into()] };
+    let warned: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
+    assert_eq!(warned, [&stops], "never that writes pause for two seconds");
+    assert_eq!(words(&plan)[1..4], ["restart 1", "restart 2", "restart 3 leader"]);
+    assert_eq!([1, 2, 3].map(|step| plan.steps[step].during.survives()), [None, Some(0), Some(0)]);
+    assert!(plan.stops_for(&ensemble(3).status.members[0]) && !plan.stops_for(&ensemble(3).status.members[1]));
+    let by_owner = ensemble(3).weighing(heavy()).restart_by(RestartBy::Owner);
+    assert!(by_owner.guards.contains(&Guard::warns(stops)), "{:?}", by_owner.guards);
+}
+
+#[test]
+fn groups_that_survive_any_one_loss_are_restarted_as_usual() {
+    let groups = Votes::weighed(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]);
+    let plan = ensemble(5).weighing(groups.clone()).restart();
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::WritesPause { seconds: 2 })));
+    assert!(plan.steps.iter().all(|planned| planned.during.holds()));
+    assert!(ensemble(5).weighing(groups).down(1).status.needs(2), "voter 2 may not go while voter 1 is away");
+}
+
+#[test]
+fn a_voter_whose_pod_is_ending_counts_as_lost_although_it_answers() {
+    let plan = ensemble(3).ending(3).restart();
+    assert_eq!(*blocked_by(&plan), GuardFact::VoterDown { myid: 3, cause: Some(DownCause::Terminating) });
+    assert!(ensemble(3).ending(3).status.needs(1), "of the two that go on both are needed");
+}
+
+#[test]
+fn the_essence_holds_what_matters_and_nothing_that_ticks() {
+    let essence = |example: &Example| serde_json::to_string(&example.restart().essence()).unwrap();
+    let base = essence(&ensemble(3));
+    let mut ticked = ensemble(3);
+    ticked.status.resource_version = "8".into();
+    ticked.status.clients = Some(99);
+    assert_eq!(essence(&ticked), base);
+
+    let mut new_pod = ensemble(3);
+    new_pod.status.members[1].facts.as_mut().unwrap().uid = "other".into();
+    let mut new_object = ensemble(3);
+    new_object.status.uid = "other".into();
+    for changed in [new_pod, new_object, ensemble(3).led_by(2), ensemble(3).down(3)] {
+        assert_ne!(essence(&changed), base);
+    }
+}
+
+fn records(plan: &Plan) -> Vec<StepRecord> {
+    let record = |step: &Step| StepRecord {
+        step: step.clone(),
+        state: StepState::Waiting,
+        started_at: None,
+        ended_at: None,
+        checks: vec![],
+        held: None,
+        made: None,
+    };
+    plan.steps.iter().map(|planned| record(&planned.step)).collect()
+}
+
+fn restarts(steps: &[StepRecord]) -> Vec<(MyId, bool)> {
+    let of = |record: &StepRecord| match record.step {
+        Step::RestartMember { myid, leads, .. } => Some((myid, leads)),
+        _ => None,
+    };
+    steps.iter().filter_map(of).collect()
+}
+
+#[test]
+fn when_leadership_moves_the_new_leader_goes_last() {
+    let mut steps = records(&ensemble(5).led_by(1).restart());
+    leader_last(&mut steps[1..], 3);
+    assert_eq!(restarts(&steps), [(2, false), (4, false), (5, false), (1, false), (3, true)]);
+    assert!(matches!(steps[6].step, Step::Watch { .. }), "the watch stays the last step");
+}
+
+#[test]
+fn what_has_begun_keeps_its_place_when_leadership_moves() {
+    let mut steps = records(&ensemble(3).led_by(1).restart());
+    (steps[1].state, steps[2].state) = (StepState::Done, StepState::Running);
+    leader_last(&mut steps[1..], 3);
+    assert_eq!(restarts(&steps), [(2, false), (3, false), (1, false)]);
+}
+
+#[test]
+fn a_release_that_loses_writes_when_members_restart_is_told_before_they_do() {
+    let runs = |members, version: &str| {
+        let mut example = ensemble(members);
+        example.status.version = Some(version.into());
+        example
+    };
+    let told = |plan: &Plan| plan.guards.contains(&Guard::warns(GuardFact::ReleaseFlawed { version: "3.7.2".into() }));
+    assert!(told(&runs(3, "3.7.2").restart()));
+    assert!(told(&runs(3, "3.7.2").scale(1)));
+    assert!(!told(&runs(1, "3.7.2").restart()), "nobody syncs with anybody");
+    assert!(!told(&runs(3, "3.7.0").restart()), "what is known against it is another thing");
+}
+
+#[test]
+fn plan_warns_of_a_fault_that_outlives_the_restart_and_promises_no_cure() {
+    let mut example = ensemble(3).not_serving(3);
+    let fault = crate::ServerFault::DiskFull { volumes: vec![] };
+    example.status.findings.insert(0, Finding::Faulty { members: vec![3], fault: fault.clone() });
+    let plan = example.restart();
+    assert!(plan.guards.contains(&Guard::warns(GuardFact::FaultOutlivesRestart { members: vec![3], fault })));
+    assert_eq!(plan.after, plan.now);
+    assert_eq!(plan.steps.last().unwrap().during, plan.after);
+    assert!(plan.steps.iter().all(|planned| planned.during.quorum().serving == 2), "{:?}", plan.steps);
+}
+
+#[test]
+fn estimate_counts_slow_start_and_stop_hook_of_pravega() {
+    let first_member_s = |plan: Plan| plan.steps[1].about_s;
+    assert_eq!(first_member_s(ensemble(3).with_clients(5).restart()), 18);
+    assert_eq!(first_member_s(ensemble(3).run_by_an_operator().restart()), 40);
+    assert_eq!(first_member_s(ensemble(3).run_by_an_operator().with_clients(5).restart()), 70);
+}

@@ -1,0 +1,137 @@
+mod beside;
+mod by_owner;
+
+use crate::{
+    MyId,
+    action::size::{SIZES, SizeFault},
+    plan::{
+        GuardFact, GuardOutcome, Plan, PlanVerdict,
+        example::{Example, ensemble, words},
+    },
+};
+
+fn warned(plan: &Plan) -> Vec<&GuardFact> {
+    plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect()
+}
+
+#[test]
+fn growing_all_join_without_a_vote_and_get_their_votes_in_one_commit() {
+    let plan = ensemble(3).scale(5);
+    assert_eq!(words(&plan), ["check", "start 4", "start 5", "give 4+5", "watch"]);
+    assert_eq!(warned(&plan), [&GuardFact::EvenOnTheWay { voters: 0 }; 0]);
+    assert_eq!(plan.after.quorum().survives(), Some(2));
+    assert_eq!(words(&ensemble(1).scale(3)), ["check", "start 2", "start 3", "give 2+3", "watch"]);
+    assert_eq!(words(&ensemble(1).scale(5)), ["check", "start 2", "start 3", "start 4", "start 5", "give 2+3+4+5", "watch"]);
+}
+
+#[test]
+fn shrinking_all_votes_go_in_one_commit_before_any_pod_and_the_pod_before_the_volume() {
+    let steps = ["check", "take 5+4", "stop 5", "delete data-orders-4", "stop 4", "delete data-orders-3", "watch"];
+    assert_eq!(words(&ensemble(5).scale(3)), steps);
+    let plan = ensemble(3).scale(1);
+    let steps = ["check", "take 3+2", "stop 3", "delete data-orders-2", "stop 2", "delete data-orders-1", "watch"];
+    assert_eq!(words(&plan), steps);
+    let claims = vec!["data-orders-2".into(), "data-orders-1".into()];
+    assert_eq!(warned(&plan), [&GuardFact::RedundancyFalls { from: 1, to: 0 }, &GuardFact::MemberVolumesDeleted { claims }]);
+}
+
+#[test]
+fn a_leader_that_is_removed_hands_over_and_the_plan_warns_of_it() {
+    let plan = ensemble(5).led_by(4).scale(3);
+    assert_eq!(words(&plan)[1], "take 5+4 with the leader");
+    assert!(warned(&plan).contains(&&GuardFact::WritesPause { seconds: 1 }));
+}
+
+#[test]
+fn stale_volumes_in_the_way_go_first_and_others_are_left_alone() {
+    let plan = ensemble(3).spare_claim("data-orders-3").spare_claim("data-orders-6").scale(5);
+    assert_eq!(words(&plan)[..3], ["check", "delete data-orders-3", "start 4"]);
+    assert!(warned(&plan).contains(&&GuardFact::StaleVolumes { claims: vec!["data-orders-3".into()] }));
+}
+
+#[test]
+fn what_an_ended_operation_left_half_done_is_taken_up_where_it_stands() {
+    // Member 4 runs and follows, but has no vote yet.
+    let joined = ensemble(4).without_a_vote(4);
+    assert_eq!(words(&joined.scale(5)), ["check", "start 4", "start 5", "give 4+5", "watch"]);
+    assert_eq!(words(&joined.scale(3)), ["check", "stop 4", "delete data-orders-3", "watch"]);
+    assert!(joined.scale(5).writes.iter().all(|write| !write.lines.iter().any(|line| format!("{line:?}").contains("replicas: 3"))));
+    // Four voters, or two, are left by earlier releases only.
+    assert_eq!(words(&ensemble(4).scale(3)), ["check", "take 4", "stop 4", "delete data-orders-3", "watch"]);
+    assert_eq!(words(&ensemble(2).scale(3)), ["check", "start 3", "give 3", "watch"]);
+}
+
+#[test]
+fn a_number_that_no_ensemble_should_have_is_refused_with_its_fault() {
+    let cases = [(0, SizeFault::TooFew), (2, SizeFault::Even), (4, SizeFault::Even), (11, SizeFault::TooMany), (3, SizeFault::Same)];
+    for (to, fault) in cases {
+        let plan = ensemble(3).scale(to);
+        assert_eq!(plan.obstacle(), Some(&GuardFact::TargetSize { to, fault: Some(fault) }));
+        assert!(plan.steps.is_empty());
+    }
+}
+
+#[test]
+fn each_obstacle_is_named() {
+    let cases: [(Example, GuardFact); 4] = [
+        (ensemble(3).other_layout(), GuardFact::LayoutUnderstood { understood: false }),
+        (ensemble(3).without_super_user(), GuardFact::ReconfigPossible { possible: false }),
+        (ensemble(3).unreachable(2), GuardFact::StateUnknown),
+        (ensemble(3).owned_by("ZookeeperCluster"), GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() }),
+    ];
+    for (example, fact) in cases {
+        assert_eq!(example.scale(5).obstacle(), Some(&fact));
+        assert_eq!(crate::plan::scale::obstacle(&example.situation()), Some(fact));
+    }
+    assert_eq!(ensemble(1).standalone().scale(3).obstacle(), Some(&GuardFact::ReconfigPossible { possible: false }));
+    assert_eq!(crate::plan::scale::obstacle(&ensemble(3).situation()), None);
+}
+
+/// Every way between the sizes, under every leader, with and without a joiner that was left behind.
+fn ways() -> Vec<(Example, u16)> {
+    let mut all = Vec::new();
+    for voters in 1..=9 as MyId {
+        for leader in 1..=voters {
+            for to in SIZES {
+                all.push((ensemble(voters).led_by(leader), to));
+                if voters > 1 && leader != voters {
+                    all.push((ensemble(voters).led_by(leader).without_a_vote(voters), to));
+                }
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_is_configured_that_was_not_there() {
+    let mut asked = 0;
+    for (start, to) in ways() {
+        let plan = start.scale(to);
+        if plan.verdict == PlanVerdict::Blocked {
+            assert_eq!(plan.obstacle(), Some(&GuardFact::TargetSize { to, fault: Some(SizeFault::Same) }));
+            continue;
+        }
+        asked += 1;
+        let from = plan.now.voters.len();
+        let mut changes = 0;
+        for (index, planned) in plan.steps.iter().enumerate() {
+            let voters = planned.during.voters.len();
+            assert!(planned.during.quorum().holds(), "{:?} leaves {:?}", planned.step, planned.during);
+            assert!(voters == from || voters == usize::from(to), "{voters} voters between {from} and {to}, in {:?}", planned.step);
+            assert!(from == 2 || plan.may_rest_after(index), "people are held back after {:?}", planned.step);
+            changes += usize::from(planned.step.votes().is_some());
+        }
+        assert!(changes <= 1, "{changes} reconfigs from {from} to {to}");
+        assert_eq!(plan.after.voters.len(), usize::from(to));
+        assert_eq!(plan.after.observers.len(), 0);
+        assert_eq!(plan.after.voters.iter().filter(|cell| **cell == crate::Cell::Leader).count(), 1);
+    }
+    assert!(asked > 300, "{asked} plans were looked at");
+}
+
+#[test]
+fn only_a_valid_smaller_size_needs_the_typed_name() {
+    let now = ensemble(5).status.strip;
+    assert_eq!([0, 1, 2, 3, 5, 7].map(|to| super::needs_typed_name(&now, to)), [false, true, false, true, false, false]);
+}

@@ -1,0 +1,50 @@
+//! Voters that do not serve, and whom the very change removes or brings back.
+
+use super::warned;
+use crate::plan::{
+    GuardFact, PlanVerdict,
+    example::{ensemble, words},
+    scale::{healed, obstacle},
+};
+
+#[test]
+fn a_lost_voter_can_be_scaled_away_while_the_others_keep_the_quorum() {
+    for lost in [4, 5] {
+        let plan = ensemble(5).down(lost).scale(3);
+        assert_eq!(plan.verdict, PlanVerdict::Warned, "{:?}", plan.guards);
+        assert!(warned(&plan).contains(&&GuardFact::VoterPutRight { myid: lost, stays: false }));
+        assert_eq!(words(&plan)[1], "take 5+4");
+    }
+    assert_eq!(ensemble(3).led_by(2).down(3).scale(1).verdict, PlanVerdict::Warned);
+    // One that stays lost is an obstacle, whatever else goes.
+    assert!(matches!(ensemble(5).down(3).scale(3).obstacle(), Some(GuardFact::VoterDown { myid: 3, .. })));
+    assert!(matches!(ensemble(5).down(5).scale(7).obstacle(), Some(GuardFact::VoterDown { myid: 5, .. })));
+    // Some size can be asked for, so the deed is on offer.
+    assert_eq!(obstacle(&ensemble(5).down(5).situation()), None);
+    assert!(matches!(obstacle(&ensemble(5).down(1).led_by(2).situation()), Some(GuardFact::VoterDown { myid: 1, .. })));
+}
+
+#[test]
+fn what_somebody_scaled_beside_the_panel_is_put_right_in_both_directions() {
+    let beside = ensemble(5).scaled_beside(3);
+    let back = beside.scale(5);
+    assert_eq!(back.verdict, PlanVerdict::Warned, "{:?}", back.guards);
+    assert_eq!(words(&back), ["check", "start 4", "start 5", "watch"], "their votes and volumes are theirs still");
+    assert!(warned(&back).contains(&&GuardFact::VoterPutRight { myid: 4, stays: true }));
+    assert_eq!((back.after.voters.len(), back.after.quorum().survives()), (5, Some(2)));
+    let on = beside.scale(3);
+    assert_eq!(words(&on), ["check", "take 5+4", "delete data-orders-4", "delete data-orders-3", "watch"]);
+    assert_eq!((on.after.voters.len(), on.after.observers.len()), (3, 0));
+}
+
+#[test]
+fn without_a_quorum_the_voters_that_somebody_stopped_can_be_brought_back_and_nothing_else_is_done() {
+    let beside = ensemble(3).scaled_beside(1);
+    let back = beside.scale(3);
+    assert_eq!(back.obstacle(), None, "{:?}", back.guards);
+    assert_eq!(words(&back), ["check", "start 2", "start 3", "watch"]);
+    assert_eq!(healed(&beside.status, 3), [1, 2, 3]);
+    assert_eq!(beside.scale(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }), "a vote is taken by a quorum");
+    // A member that is down stays an obstacle.
+    assert!(ensemble(3).scaled_beside(1).down(1).scale(3).obstacle().is_some());
+}

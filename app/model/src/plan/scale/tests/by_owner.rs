@@ -1,0 +1,96 @@
+//! Where an operator carries the change out.
+
+use super::warned;
+use crate::{
+    ensemble::owner_trouble::OwnerTrouble,
+    plan::{
+        GuardFact, PlanVerdict, StaticList,
+        example::{ensemble, words},
+        scale::obstacle,
+    },
+};
+
+#[test]
+fn where_an_operator_runs_it_its_number_is_written_one_member_at_a_time() {
+    let grown = ensemble(3).run_by_an_operator().scale(5);
+    assert_eq!(words(&grown), ["check", "grow to 4", "grow to 5", "watch"]);
+    assert_eq!(grown.verdict, PlanVerdict::Warned, "{:?}", grown.guards);
+    assert_eq!(warned(&grown), [&GuardFact::EvenOnTheWay { voters: 4 }]);
+    assert_eq!(grown.after.quorum().survives(), Some(2));
+    assert_eq!(grown.writes[0].object, "ZookeeperCluster prod/orders");
+    assert_eq!(words(&ensemble(5).run_by_an_operator().scale(3)), ["check", "shrink to 4", "shrink to 3", "watch"]);
+}
+
+#[test]
+fn from_one_to_three_an_operator_is_told_once() {
+    assert_eq!(words(&ensemble(1).run_by_an_operator().scale(3)), ["check", "grow to 3", "watch"]);
+}
+
+#[test]
+fn an_operator_is_never_told_fewer_than_three() {
+    let object = "ZookeeperCluster orders".to_owned();
+    let plan = ensemble(3).run_by_an_operator().scale(1);
+    assert_eq!(plan.obstacle(), Some(&GuardFact::OwnerSizes { object, least: 3, most: 7, fits: false }));
+}
+
+#[test]
+fn a_vote_that_an_operator_left_behind_is_taken_first() {
+    // Told three, with three pods, while ZooKeeper still counts five voters.
+    let left = || ensemble(5).run_by_an_operator().scaled_beside(3).declaring(3);
+    let down = left().scale(3);
+    assert_eq!(down.obstacle(), None, "{:?}", down.guards);
+    assert_eq!(words(&down), ["check", "take 4+5", "watch"]);
+    assert_eq!((down.after.voters.len(), down.after.observers.len()), (3, 0));
+    let up = left().scale(5);
+    assert_eq!(up.obstacle(), None, "{:?}", up.guards);
+    let steps = ["check", "take 4+5", "delete data-orders-3", "delete data-orders-4", "grow to 4", "grow to 5", "watch"];
+    assert_eq!(words(&up), steps);
+    // While the operator is still at it, nobody else is.
+    assert!(matches!(left().declaring(5).scale(3).obstacle(), Some(GuardFact::VoterDown { .. } | GuardFact::SizeUnsettled { .. })));
+}
+
+#[test]
+fn a_member_with_too_little_time_to_leave_its_clients_is_warned_of() {
+    let short = |grace| ensemble(5).run_by_an_operator().with_grace(grace).with_clients(7);
+    let field = "spec.pod.terminationGracePeriodSeconds".to_owned();
+    let fact = GuardFact::StopsTooSoon { object: "ZookeeperCluster orders".into(), field, seconds: 30 };
+    assert!(warned(&short(30).scale(3)).contains(&&fact));
+    for plan in [short(30).scale(7), short(90).scale(3), short(30).with_clients(0).scale(3)] {
+        assert!(!warned(&plan).iter().any(|fact| matches!(fact, GuardFact::StopsTooSoon { .. })), "{:?}", plan.guards);
+    }
+    let below = ensemble(5).run_by_opensaola().with_grace(30).with_clients(7).scale(3);
+    assert!(format!("{:?}", below.guards).contains("StopsTooSoon"));
+}
+
+#[test]
+fn members_with_static_lists_are_never_changed_at_the_cost_of_data_or_quorum() {
+    let stackable = |members| ensemble(members).run_by_stackable();
+    let cases = [
+        (stackable(1), 3, StaticList::FromOne),
+        (stackable(3), 5, StaticList::Differing),
+        (stackable(5), 3, StaticList::Differing),
+        (stackable(3).never_reading_lists(), 5, StaticList::NotRead),
+    ];
+    for (example, to, why) in cases {
+        let fact = GuardFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), why };
+        assert_eq!(example.scale(to).obstacle(), Some(&fact));
+        assert_eq!(obstacle(&example.situation()), Some(fact), "it is not on offer");
+    }
+    assert_eq!(stackable(3).restart().obstacle(), None);
+}
+
+#[test]
+fn a_change_of_size_waits_for_the_operators_record_and_a_restart_does_not() {
+    let trouble = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
+    let ensemble = ensemble(3).run_by_an_operator().troubled(trouble.clone());
+    assert_eq!(ensemble.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble }));
+    assert_eq!(ensemble.restart().obstacle(), None);
+}
+
+#[test]
+fn neither_is_done_while_an_upgrade_runs() {
+    let trouble = OwnerTrouble::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
+    let ensemble = ensemble(3).run_by_an_operator().troubled(trouble.clone());
+    assert_eq!(ensemble.restart().obstacle(), Some(&GuardFact::OwnerTroubled { trouble: trouble.clone() }));
+    assert_eq!(ensemble.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble }));
+}

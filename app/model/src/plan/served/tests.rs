@@ -1,0 +1,32 @@
+use super::*;
+use crate::{
+    action::setting::SettingKey,
+    plan::example::{Example, ensemble},
+};
+
+fn change(key: SettingKey, before: &str, after: &str) -> SettingChange {
+    SettingChange { key, before: Some(before.into()), after: Some(after.into()) }
+}
+
+fn news(example: &Example) -> Option<News> {
+    example.situation().served.news(&example.status)
+}
+
+#[test]
+fn the_revision_by_which_members_serve_is_noted_once_and_again_when_a_newer_one_has_served() {
+    let told = |revision: &str| Some(News { revision: Some(revision.into()), settings: false });
+    assert_eq!(news(&ensemble(3).by_template("a")), told("a"));
+    assert_eq!(news(&ensemble(3).by_template("a").noted("a")), None);
+    assert_eq!(news(&ensemble(3).by_template("a").noted("a").tried(1, "b")), None, "what did not come up is not noted");
+    assert_eq!(news(&ensemble(3).by_template("b").noted("a")), told("b"));
+    assert_eq!(news(&ensemble(3).by_template("a").other_layout()), None);
+}
+
+#[test]
+fn a_setting_that_is_written_twice_keeps_the_value_by_which_members_served() {
+    let served = Served { settings: vec![change(SettingKey::InitLimit, "30", "1")], ..Served::default() };
+    let twice = served.waiting_with(&[change(SettingKey::InitLimit, "1", "2"), change(SettingKey::SyncLimit, "10", "12")]);
+    assert_eq!(twice, [change(SettingKey::InitLimit, "30", "2"), change(SettingKey::SyncLimit, "10", "12")]);
+    let back = Served { settings: served.waiting_with(&[change(SettingKey::InitLimit, "1", "30")]), ..Served::default() };
+    assert_eq!(back.untried(&[]), [], "what is as it was has served");
+}

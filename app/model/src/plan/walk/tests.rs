@@ -1,0 +1,146 @@
+use super::{
+    super::{GuardFact, Untried},
+    deed::Deed,
+    harm::{Harm, keeps_all},
+    panel::{Fault, Panel},
+    paths::Paths,
+    seen::seen,
+    server::Template,
+    world::{Maker, World},
+};
+use crate::ensemble::finding::DownCause;
+
+/// What it is, how often something may break, and no fewer states than can come of it.
+type Ground = (&'static str, World, u8, usize);
+
+fn own(voters: usize) -> World {
+    World::of(Maker::Panel, voters, voters)
+}
+
+fn pravega(voters: usize) -> World {
+    World::of(Maker::Pravega, voters, 5)
+}
+
+fn stackable() -> World {
+    World::of(Maker::Stackable, 3, 3)
+}
+
+fn others(weights: &'static [u64]) -> World {
+    World { weights, ..World::of(Maker::Others, weights.len(), weights.len()) }
+}
+
+fn are_harmless(grounds: impl IntoIterator<Item = Ground>, panel: Panel) {
+    for (ground, world, luck, states) in grounds {
+        let paths = Paths::from(world, luck, panel);
+        if let Some((harm, story)) = paths.harm() {
+            panic!("{ground}: {harm:?}\n{story}");
+        }
+        assert!(paths.len() >= states, "{ground}: only {} states", paths.len());
+    }
+}
+
+#[test]
+fn nothing_that_the_panel_lets_through_costs_data_or_the_quorum_or_the_way_out() {
+    let grounds = [
+        ("one", own(1), 1, 100),
+        ("one with its data in the pod", own(1).in_pods(), 0, 1),
+        ("three", own(3), 1, 10_000),
+        ("three with their data in the pods", own(3).in_pods(), 1, 1_000),
+    ];
+    are_harmless(grounds, Panel::WHOLE);
+}
+
+#[test]
+fn nor_does_it_where_others_make_the_pods() {
+    let grounds = [
+        ("three of pravega's operator", World::of(Maker::Pravega, 3, 3), 1, 1_000),
+        ("three of Stackable's", stackable(), 1, 1_000),
+        ("three of others", others(&[1, 1, 1]), 1, 1_000),
+        ("three of others with their data in the pods", others(&[1, 1, 1]).in_pods(), 1, 100),
+        ("three of which one decides", others(&[3, 1, 1]), 1, 1_000),
+        ("three of which one has no say", others(&[1, 1, 0]), 1, 500),
+    ];
+    are_harmless(grounds, Panel::WHOLE);
+    // Five have many states. A restart by their owner is one more template to them, and what a stop does three show.
+    let grounds = [
+        ("five of pravega's operator", pravega(5), 1, 10_000),
+        ("five of pravega's operator with their data in the pods", pravega(5).in_pods(), 1, 1_000),
+        ("five of Stackable's", World::of(Maker::Stackable, 5, 5), 1, 5_000),
+        ("five of which one weighs more", others(&[2, 1, 1, 1, 1]), 1, 1_000),
+    ];
+    are_harmless(grounds, Panel { lacks: |deed| matches!(deed, Deed::RestartByOwner | Deed::Stop), ..Panel::WHOLE });
+}
+
+#[test]
+fn every_way_back_leaves_the_size_as_it_is() {
+    let same_size = Panel { lacks: |deed| matches!(deed, Deed::Scale(to) if to != 3), ..Panel::WHOLE };
+    are_harmless([("three", own(3), 1, 1_000), ("three with their data in the pods", own(3).in_pods(), 1, 100)], same_size);
+}
+
+#[test]
+fn five_voters_come_to_no_harm_by_chance() {
+    for seed in 0..40 {
+        let paths = Paths::by_chance(own(5), 3, Panel::WHOLE, seed, 80);
+        assert_eq!(paths.done(), None, "seed {seed}");
+    }
+}
+
+#[test]
+#[ignore = "searches millions of states: `make test-all PARTS=exhaustive`"]
+fn five_voters_come_to_no_harm_whatever_happens() {
+    are_harmless([("five", own(5), 1, 1_000_000)], Panel::WHOLE);
+}
+
+#[test]
+fn a_deletion_that_leaves_the_volumes_leaves_all_data() {
+    let paths = Paths::from(own(3), 1, Panel { lacks: |deed| !matches!(deed, Deed::Restart | Deed::Scale(_)), ..Panel::WHOLE });
+    let mut left = paths.worlds().filter(|world| !keeps_all(world)).peekable();
+    assert!(left.peek().is_some());
+    assert!(left.all(|world| seen(world).delete(false).obstacle().is_some()));
+}
+
+#[test]
+fn each_fault_that_was_found_once_is_found_again_without_what_ended_it() {
+    use GuardFact as F;
+    let without = |without| Panel { without, ..Panel::WHOLE };
+    let lacks = |lacks| Panel { lacks, ..Panel::WHOLE };
+    let with = |fault| Panel { fault: Some(fault), ..Panel::WHOLE };
+    let counts = |fact: &F| matches!(fact, F::VoterDown { .. } | F::AllVotersServe { .. } | F::QuorumStops { .. });
+    let next = |fact: &F| matches!(fact, F::VoterDown { .. } | F::AllVotersServe { .. });
+    let ending = |fact: &F| {
+        let is_ending = matches!(fact, F::VoterDown { cause: Some(DownCause::Terminating), .. });
+        is_ending || matches!(fact, F::AllVotersServe { .. } | F::QuorumStops { .. })
+    };
+    let replaced = |fact: &F| matches!(fact, F::OthersServe { .. } | F::MemberServes { .. } | F::QuorumStops { .. });
+    let copies = |fact: &F| matches!(fact, F::Copies(_));
+    let untried = |fact: &F| matches!(fact, F::NeverServed { what: Untried::Template });
+    let only_templates = |deed| !matches!(deed, Deed::Template(_));
+    let no_repair = |deed| matches!(deed, Deed::Repair | Deed::Scale(_) | Deed::Template(Template::New));
+    let no_replacement = |deed| matches!(deed, Deed::Replace(_) | Deed::Scale(_));
+    let unmarked = World { founds: true, ..own(3) };
+    let faults = [
+        ("a member is taken away while another is down", own(3), 1, without(counts), Harm::Quorum),
+        ("a member that is being drained counts", own(3), 1, without(ending), Harm::Quorum),
+        ("a member that serves is replaced", own(3), 1, without(replaced), Harm::Quorum),
+        ("heads are counted, and not weights", others(&[3, 1, 1]), 0, with(Fault::CountsHeads), Harm::Quorum),
+        ("voters that are not seen are not counted", own(3), 1, with(Fault::CountsPods), Harm::Quorum),
+        ("joiners are trusted", World::of(Maker::Panel, 1, 3), 2, with(Fault::TrustsJoiners), Harm::Quorum),
+        ("answers of before the last move are trusted", own(3), 1, with(Fault::TrustsOldAnswers), Harm::Quorum),
+        ("a template as a cure takes the next one", stackable(), 1, Panel { lacks: only_templates, ..without(counts) }, Harm::Quorum),
+        ("each vote changes by itself", own(3), 0, with(Fault::VotesOneByOne), Harm::EvenVoters),
+        ("the only copy of the data is restarted away", own(1).in_pods(), 0, without(copies), Harm::Data),
+        ("all copies are restarted away before any is filled", others(&[1, 1, 1]).in_pods(), 0, without(copies), Harm::Data),
+        ("nobody marked that the ensemble has served", unmarked, 1, Panel::WHOLE, Harm::Data),
+        ("volumes that are being deleted are said to stay", own(3), 1, without(copies), Harm::NotKept),
+        ("volumes are deleted by an old plan", own(3), 1, with(Fault::TrustsOldPlans), Harm::Volume),
+        ("the next has a template before the first serves by it", own(5), 0, without(next), Harm::Unproven),
+        ("all start by it after a stop", own(3), 0, Panel { without: untried, ..with(Fault::KeepsTemplate) }, Harm::Unproven),
+        ("votes are left behind", pravega(5), 0, with(Fault::LeavesVotes), Harm::NoWayOut),
+        ("a template as a cure never arrives", pravega(3), 0, Panel { lacks: no_replacement, ..with(Fault::LeavesPods) }, Harm::NoWayOut),
+        ("no repair", own(3), 0, lacks(no_repair), Harm::NoWayOut),
+        ("no replacement", own(3), 1, lacks(no_replacement), Harm::NoWayOut),
+    ];
+    for (fault, world, luck, panel, harm) in faults {
+        assert_eq!(Paths::from(world, luck, panel).harm().map(|(harm, _)| harm), Some(harm), "{fault}");
+    }
+}

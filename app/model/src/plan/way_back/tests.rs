@@ -1,0 +1,57 @@
+//! From every state in which a change can end, some deed other than a deletion leads back, as long as the others have a quorum.
+
+use crate::{
+    MyId,
+    action::setting::{SettingChange, SettingKey},
+    plan::{
+        Plan,
+        example::{Example, ensemble},
+        repair::Before,
+    },
+};
+
+fn tick(before: &str, after: &str) -> SettingChange {
+    SettingChange { key: SettingKey::InitLimit, before: Some(before.into()), after: Some(after.into()) }
+}
+
+/// Plans that would bring all wanted members to serve, of those that may be asked for.
+fn ways(example: &Example) -> Vec<&'static str> {
+    let before = || Before { revision: Some("a".into()), settings: vec![tick("1", "30")], ..Before::default() };
+    let lost: Vec<MyId> = example.status.members.iter().filter(|member| !member.state.serves()).map(|member| member.myid).collect();
+    let plans: [(&str, Plan); 4] = [
+        ("repair", example.repair_to(&before())),
+        ("restart", example.restart()),
+        ("start", example.start()),
+        ("replace", example.replace(lost.first().copied().unwrap_or(1))),
+    ];
+    plans.into_iter().filter(|(_, plan)| plan.obstacle().is_none()).map(|(name, _)| name).collect()
+}
+
+#[test]
+fn from_every_state_in_which_a_change_can_end_a_deed_other_than_delete_leads_back() {
+    let states: [(&str, Example, &str); 12] = [
+        ("an upgrade or another template stopped at its first member", ensemble(3).by_template("a").tried(2, "b"), "repair"),
+        ("the same of five", ensemble(5).by_template("a").tried(5, "b"), "repair"),
+        ("the same of one", ensemble(1).by_template("a").tried(1, "b"), "repair"),
+        (
+            "a node took a second pod meanwhile, which came back by the new template",
+            ensemble(5).by_template("a").tried(1, "b").tried(2, "b"),
+            "repair",
+        ),
+        ("settings stopped at their first member", ensemble(3).tried_settings(2, vec![tick("30", "1")]), "repair"),
+        ("settings of an earlier release", ensemble(3).tried_settings(2, vec![]), "repair"),
+        ("settings of one", ensemble(1).tried_settings(1, vec![tick("30", "1")]), "repair"),
+        ("aborted once the template was written", ensemble(3).by_template("a").by_template_of_others("b"), "restart"),
+        ("aborted once the settings were written", ensemble(3), "restart"),
+        ("stopped", ensemble(3).stopped(true), "start"),
+        (
+            "stopped, and the template changed since",
+            ensemble(3).by_template("a").noted("a").stopped(true).by_template_of_others("b"),
+            "start",
+        ),
+        ("a member was lost on the way", ensemble(3).by_template("a").down(3), "replace"),
+    ];
+    for (state, example, way) in states {
+        assert!(ways(&example).contains(&way), "{state}: {:?}", ways(&example));
+    }
+}

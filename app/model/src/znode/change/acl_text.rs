@@ -1,0 +1,109 @@
+//! ACLs as people type them.
+
+use super::ZnodeFault;
+use crate::znode::Acl;
+
+/// The longest ACL that can be typed.
+const MAX_BYTES: usize = 256_000;
+
+/// Parses one entry per line, or several that commas or spaces separate, as zkCli takes them.
+///
+/// An ID may contain both, as X.509 names do. So a line is split only between a complete entry and another `scheme:`.
+/// A fault never quotes what may be a password.
+pub fn parse_acl(text: &str) -> Result<Vec<Acl>, ZnodeFault> {
+    if text.len() > MAX_BYTES {
+        return Err(ZnodeFault::TooLong { bytes: text.len() as u64, most: MAX_BYTES as u64 });
+    }
+    let lines = text.lines().map(|line| line.trim_matches(is_separator)).filter(|line| !line.is_empty());
+    lines.flat_map(split_entries).map(parse_entry).collect()
+}
+
+fn parse_entry(text: &str) -> Result<Acl, ZnodeFault> {
+    match text.parse::<Acl>() {
+        Ok(entry) if entry.has_invalid_digest() => Err(ZnodeFault::NotADigest),
+        Ok(entry) => Ok(entry),
+        Err(_) => Err(ZnodeFault::bad_acl_entry(text)),
+    }
+}
+
+fn is_separator(c: char) -> bool {
+    c == ',' || c.is_whitespace()
+}
+
+fn split_entries(line: &str) -> Vec<&str> {
+    let mut entries = Vec::new();
+    let (mut entry_start, mut offset, mut colons) = (0, 0, 0);
+    let mut complete_at = None;
+    for piece in line.split_inclusive(is_separator) {
+        let word = piece.trim_end_matches(is_separator);
+        if !word.is_empty() {
+            if let Some(end) = complete_at.filter(|_| starts_with_scheme(word)) {
+                entries.push(&line[entry_start..end]);
+                entry_start = offset;
+                colons = 0;
+            }
+            colons += word.matches(':').count();
+            complete_at = (colons >= 2 && ends_with_permissions(word)).then_some(offset + word.len());
+        }
+        offset += piece.len();
+    }
+    entries.push(&line[entry_start..]);
+    entries
+}
+
+fn starts_with_scheme(word: &str) -> bool {
+    word.split_once(':')
+        .is_some_and(|(scheme, _)| !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || "_-".contains(c)))
+}
+
+fn ends_with_permissions(word: &str) -> bool {
+    word.rsplit_once(':').is_some_and(|(_, letters)| letters.chars().all(|letter| "cdrwa".contains(letter)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ENTRIES: [&str; 9] = [
+        "world:anyone:cdrwa",
+        "world:anyone:",
+        "auth::r",
+        "x509:CN=broker,O=Example:cdrwa",
+        "x509:CN=Acme Inc\\, Ltd, OU=a:b, C=CN:r",
+        "ip:fe80::1/64:rw",
+        "sasl:kafka/host@EXAMPLE.COM:c",
+        "sasl: spaced name :d",
+        "digest:ann lee:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw",
+    ];
+
+    #[test]
+    fn any_three_entries_survive_any_separator() {
+        for separator in ["\n", "\r\n", ",", ", ", " ", ",\n\n"] {
+            for number in 0..ENTRIES.len().pow(3) {
+                let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)].map(|place| ENTRIES[number / place % ENTRIES.len()]);
+                let parsed = parse_acl(&entries.join(separator)).unwrap();
+                assert_eq!(parsed.iter().map(ToString::to_string).collect::<Vec<_>>(), entries, "{separator:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn password_in_place_of_a_digest_is_refused_and_never_quoted() {
+        for text in ["digest:app:hunter2:cdrwa", "digest:app:hunter2", "digest:hunter2:r", "digest:app:hunter2 two:r", "Digest:app:hunter2"]
+        {
+            let fault = parse_acl(text).unwrap_err();
+            assert!(!format!("{fault:?}").contains("hunter2"), "{text}: {fault:?}");
+        }
+    }
+
+    #[test]
+    fn hex_password_as_long_as_a_hash_is_refused() {
+        assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeFault::NotADigest));
+    }
+
+    #[test]
+    fn password_that_ends_like_a_mask_is_refused() {
+        assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeFault::NotADigest));
+        assert!(parse_acl("digest:ann:x:r").unwrap()[0].is_masked());
+    }
+}

@@ -1,0 +1,21 @@
+//! Where each deed on an ensemble is planned.
+
+use menagerie_model::{EnsembleName, action::ActionKind};
+
+use super::{Address, configure, delete, pod_template, repair, replace, restart, scale, start, stop, upgrade};
+
+/// The page of a deed's plan, or of the choice before it.
+pub fn action(name: &EnsembleName, action: ActionKind) -> Address {
+    match action {
+        ActionKind::Restart => restart(name),
+        ActionKind::Upgrade => upgrade(name, ""),
+        ActionKind::Delete => delete(name, false),
+        ActionKind::Stop => stop(name),
+        ActionKind::Start => start(name),
+        ActionKind::Repair => repair(name),
+        ActionKind::Replace => replace(name, None),
+        ActionKind::Configure => configure(name),
+        ActionKind::PodTemplate => pod_template(name),
+        ActionKind::Scale | ActionKind::Create => scale(name, ""),
+    }
+}

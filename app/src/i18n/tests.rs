@@ -1,0 +1,40 @@
+//! On the fleet a browser has only the first of the words. That the code of that page names no others is read from its sources.
+
+use std::{fs, path::Path};
+
+/// The fleet, the frame, and what they are made of.
+const FIRST_PAGE: [&str; 11] = [
+    "layout.rs",
+    "layout",
+    "pages/fleet.rs",
+    "pages/fleet",
+    "pages/not_found.rs",
+    "parts/forbidden.rs",
+    "parts/operation_chip.rs",
+    "parts/page_title.rs",
+    "parts/strip.rs",
+    "state",
+    "ui",
+];
+/// These ask first whether the others have come, or name them only on the server.
+const CAREFUL: [&str; 3] = ["layout/crumbs.rs", "ui/problem.rs", "state/address.rs"];
+
+fn named(path: &Path) -> Vec<String> {
+    if path.is_dir() {
+        return fs::read_dir(path).unwrap().flat_map(|entry| named(&entry.unwrap().path())).collect();
+    }
+    let text = fs::read_to_string(path).unwrap();
+    let group = |after: &str| after.trim_start_matches('.').chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
+    text.split("words()").skip(1).filter(|_| !CAREFUL.iter().any(|careful| path.ends_with(careful))).map(group).collect()
+}
+
+#[test]
+fn the_first_page_names_only_the_words_that_come_with_it() {
+    let (_, fields) = include_str!("../../i18n/src/lib.rs").split_once("pub struct Words {").unwrap();
+    let (fields, _) = fields.split_once('}').unwrap();
+    let mut groups: Vec<_> =
+        FIRST_PAGE.iter().flat_map(|part| named(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(part))).collect();
+    assert!(groups.len() > 30);
+    groups.retain(|group| !fields.contains(&format!("pub {group}:")));
+    assert_eq!(groups, [""; 0]);
+}
