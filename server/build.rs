@@ -18,8 +18,6 @@ const TARGET: &str = "wasm32-unknown-unknown";
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo:rerun-if-env-changed=MENAGERIE_PAGE");
     println!("cargo:rerun-if-changed=build.rs");
-    // They are embedded: a new file must lead to a new build.
-    println!("cargo:rerun-if-changed=../migrations");
     let out = PathBuf::from(env::var("OUT_DIR")?);
     let page = match env::var_os("MENAGERIE_PAGE") {
         Some(made) => made.into(),

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 STATE=$PWD/.local/fuzz
-DECODERS=server/src/service/znode/decoded
+DECODERS=server/zookeeper/src/decoded
 
 # seed_from_literals FOLDER FILE...: writes each string in the files' unit tests to a file of its own.
 seed_from_literals() {
@@ -34,10 +34,10 @@ seed() {
       gzip -dc "$2/zoonavigator-export.gz" >"$2/zoonavigator-export.json"
       echo '{"path":"/a","text":"b","acl":["world:anyone:r"],"sequence":1}' >"$2/lines.json"
       ;;
-    four_letter) cp server/src/zk/fixtures/*.txt "$2" ;;
+    four_letter) cp server/zookeeper/src/fixtures/*.txt "$2" ;;
     logs)
-      cp server/src/zk/fixtures/log/* "$2"
-      seed_from_literals "$2" server/src/zk/log/*.rs
+      cp server/zookeeper/src/fixtures/log/* "$2"
+      seed_from_literals "$2" server/zookeeper/src/log/*.rs
       ;;
     decoders) seed_decoders "$2" ;;
   esac

@@ -13,7 +13,7 @@ url=$("$LOCAL/postgres.sh" url sqlx sqlx)
 
 psql -q "$server" -c 'create database sqlx'
 for migration in "$REPO"/migrations/*.sql; do psql -q -v ON_ERROR_STOP=1 --single-transaction "$url" -f "$migration" >/dev/null; done
-# The macros write as they are expanded. A new SQLX_OFFLINE_DIR makes Cargo check the server again (server/src/store.rs).
+# The macros write as they are expanded. A new SQLX_OFFLINE_DIR makes Cargo check the server again (server/store/src/lib.rs).
 cd "$REPO"
 SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$fresh DATABASE_URL=$url cargo check --lib "${NATIVE_CRATES[@]}"
 

@@ -1,15 +1,12 @@
 //! The doors: pages, forms, events. The router reads as a table of contents; no rules stand here.
 
 pub mod access;
-pub mod api;
 mod base;
 mod company;
 mod credentials;
-mod download;
 pub mod events;
 pub mod forms;
 pub mod guard;
-mod handler;
 pub mod health;
 pub mod language;
 pub mod limits;
@@ -18,7 +15,6 @@ pub mod metrics;
 mod multipart;
 pub mod packages;
 pub mod page_files;
-pub mod problem;
 pub mod session;
 pub mod sign_in;
 pub mod state;
@@ -33,34 +29,14 @@ use axum::{
     extract::{DefaultBodyLimit, connect_info::IntoMakeServiceWithConnectInfo},
     middleware::{from_fn, from_fn_with_state},
 };
-use menagerie_model::znode::change::MOST_BYTES;
+use menagerie_api::{
+    body_limit::{BODY_LIMIT, UPLOAD_LIMIT, ZNODE_FIELDS_LIMIT, ZNODE_LIMIT},
+    handler::{get, post},
+    problem,
+};
 use menagerie_routes as routes;
 pub use state::AppState;
 use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
-
-use self::handler::{get, post};
-use crate::service::package::UPLOAD;
-
-/// No form of this panel is larger, but for one.
-const BODY_LIMIT: usize = 64 * 1024;
-/// An archive with the fields around it; between pages it travels as text.
-const UPLOAD_LIMIT: usize = UPLOAD + UPLOAD / 2;
-
-/// The data of the largest znode as base64, with the fields around it.
-pub(crate) const ZNODE_LIMIT: usize = MOST_BYTES + MOST_BYTES / 2;
-/// Requests about znodes without one large piece of data: typed text, or many records. Parsed, they take many times their size.
-pub(crate) const ZNODE_FIELDS_LIMIT: usize = 3_000_000;
-
-/// How long the body of a request to an address may be.
-pub(crate) fn body_limit(path: &str) -> usize {
-    let is_znode = path.contains("/znodes/") || path.starts_with("/api/v1/ensembles/") && path.contains("/znode/");
-    if is_znode {
-        return ZNODE_LIMIT;
-    }
-    let is_form = path.starts_with("/packages/") && path.ends_with("/publish");
-    let is_rest = path.starts_with("/api/v1/clusters/") && path.ends_with("/packages");
-    if is_form || is_rest { UPLOAD_LIMIT } else { BODY_LIMIT }
-}
 
 /// Every address of the panel.
 pub fn router(state: AppState) -> Router {
@@ -128,7 +104,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/tokens", post(access::create_token))
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
         .merge(ui::pages(&state))
-        .merge(api::router(&state))
+        .merge(menagerie_api::router(&state.services).with_state(state.services.clone()))
         .layer(from_fn_with_state(state.clone(), guard::signed_in));
     let open = Router::new()
         .route("/login", post(sign_in::sign_in))
@@ -161,7 +137,7 @@ pub fn router(state: AppState) -> Router {
         .layer(known)
         .route("/healthz", get(health::healthz))
         .route("/readyz", get(health::readyz))
-        .merge(api::reader())
+        .merge(menagerie_api::reader().with_state(()))
         .merge(page_files::router(&state))
         .fallback(ui::not_found)
         .layer(every)

@@ -2,49 +2,28 @@
 
 #![recursion_limit = "256"]
 
-pub mod archive;
-pub mod clock;
-pub mod cluster;
-pub mod command;
-pub mod company;
-pub mod config;
-pub mod context;
-pub mod error;
 pub mod http;
-pub mod import_file;
-pub mod live;
 pub mod local;
 pub mod maintain;
-pub mod metrics;
-pub mod notify;
-pub mod observed;
-pub mod prometheus;
-pub mod seal;
 pub mod serve;
-pub mod service;
-pub mod store;
-pub mod task;
-pub mod zk;
 
 use std::sync::Arc;
 
 use axum::Router;
-use tokio::sync::{Notify, watch};
-use tokio_util::{sync::CancellationToken, task::TaskTracker};
-
-use crate::{
+use menagerie_core::{
     clock::Clock,
-    cluster::Clusters,
-    company::Company,
     config::Config,
     context::Denials,
     error::{Error, Result},
-    live::Present,
-    metrics::Metrics,
-    service::{Components, Services, access::Credentials, account::Accounts, stream::Streams},
-    store::Store,
-    zk::Browsing,
 };
+use menagerie_integrations::company::Company;
+use menagerie_kubernetes::Clusters;
+use menagerie_service::{Components, Services, access::Credentials, account::Accounts, stream::Streams};
+use menagerie_state::{Present, metrics::Metrics};
+use menagerie_store::Store;
+use menagerie_zookeeper::Browsing;
+use tokio::sync::{Notify, watch};
+use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// A panel that runs: its address book, and the services behind it.
 pub struct Panel {
@@ -63,7 +42,8 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
     let (refusals, denials) = Denials::channel();
     let company = Company::of(&config, clock).map_err(|error| Error::internal("could not set up the company's sign-in").because(error))?;
     let key = config.read_encryption_key().map_err(|error| Error::internal("could not read the key for credentials").because(error))?;
-    let archive = archive::of(&config.backup).map_err(|error| Error::internal("could not set up backups").because(error))?;
+    let archive =
+        menagerie_integrations::archive::of(&config.backup).map_err(|error| Error::internal("could not set up backups").because(error))?;
     let present = Arc::new(Present::default());
     let services = Arc::new(Services::from(Components {
         kept_actions: Default::default(),
@@ -90,6 +70,6 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         store,
         streams: Streams::default(),
     }));
-    task::start(&services, denials, tasks, stop);
+    menagerie_tasks::start(&services, denials, tasks, stop);
     Ok(Panel { router: http::router(http::AppState::new(services.clone())), services })
 }

@@ -12,15 +12,12 @@ use std::{
 };
 
 use clap::Args;
+use menagerie_core::config::{CargoLeptos, ClusterConfig, Config};
+use menagerie_service::Services;
 use secrecy::SecretString;
 
 use self::{folder::Folder, postgres::Purpose};
-use crate::{
-    cluster,
-    config::{CargoLeptos, ClusterConfig, Config},
-    serve,
-    service::Services,
-};
+use crate::serve;
 
 /// Where it listens unless somebody says otherwise, if that is free.
 const USUAL: &str = "127.0.0.1:8080";
@@ -46,7 +43,7 @@ impl Local {
     ///
     /// Its data is in `.local/leptos` of the checkout, so that a development build never migrates the data of `menagerie local`.
     pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
-        let clusters = cluster::of_kubeconfigs().unwrap_or_else(|why| {
+        let clusters = menagerie_kubernetes::of_kubeconfigs().unwrap_or_else(|why| {
             eprintln!("menagerie: {why}");
             Vec::new()
         });
@@ -66,7 +63,7 @@ fn report(result: Result<ExitCode, String>) -> ExitCode {
 }
 
 async fn start(local: &Local) -> Result<ExitCode, String> {
-    let clusters = cluster::of_kubeconfigs()?;
+    let clusters = menagerie_kubernetes::of_kubeconfigs()?;
     let folder = Folder::open()?;
     let listen = local.listen.map_or_else(free, Ok)?;
     serve_from(

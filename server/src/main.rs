@@ -3,12 +3,8 @@
 use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, Parser, Subcommand};
-use server::{
-    command,
-    config::{CargoLeptos, Config, ConfigError},
-    local::Local,
-    maintain::Maintain,
-};
+use menagerie_core::config::{CargoLeptos, Config, ConfigError};
+use server::{local::Local, maintain::Maintain};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -23,7 +19,7 @@ struct Cli {
     #[arg(long, global = true, env = "MENAGERIE_CONFIG")]
     config: Option<PathBuf>,
     #[command(flatten)]
-    panel: command::Panel,
+    panel: menagerie_cli::Panel,
 }
 
 #[derive(Subcommand)]
@@ -39,7 +35,7 @@ enum Command {
     #[command(flatten)]
     Maintain(Maintain),
     #[command(flatten)]
-    Ask(command::Ask),
+    Ask(menagerie_cli::Ask),
     /// Print completion for a shell.
     Completion {
         /// The shell.
@@ -74,7 +70,7 @@ async fn main() -> ExitCode {
             }
         }
         Command::Ask(ask) => match ask.run(&cli.panel).await {
-            Ok(()) | Err(command::Failure::Unread) => ExitCode::SUCCESS,
+            Ok(()) | Err(menagerie_cli::Failure::Unread) => ExitCode::SUCCESS,
             Err(failure) => {
                 eprintln!("menagerie: {failure}");
                 failure.code()

@@ -9,15 +9,11 @@ use std::process::ExitCode;
 
 pub use audit::check as verify_audit;
 use clap::Subcommand;
+use menagerie_core::{config::Config, error::Error};
 use menagerie_i18n::ENGLISH;
 use menagerie_model::error::AppError;
+use menagerie_store::{Result, Store};
 pub use token::NewToken;
-
-use crate::{
-    config::Config,
-    error::Error,
-    store::{Result, Store},
-};
 
 /// What can be done.
 #[derive(Subcommand, Debug)]

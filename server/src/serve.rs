@@ -4,17 +4,15 @@ mod panics;
 
 use std::{net::SocketAddr, process::ExitCode, sync::Arc, time::Duration};
 
+use menagerie_core::config::{Config, LogConfig, LogFormat};
+use menagerie_service::Services;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tracing::{error, info, warn};
 use tracing_subscriber::EnvFilter;
 
-use crate::{
-    config::{Config, LogConfig, LogFormat},
-    http,
-    service::Services,
-};
+use crate::http;
 
 /// How long running requests and tasks may take to end.
 const DRAIN: Duration = Duration::from_secs(10);

@@ -1,4 +1,4 @@
-# Written by server/src/metrics/chart.rs.
+# Written by server/state/src/metrics/chart.rs.
 groups:
   - name: menagerie
     rules:

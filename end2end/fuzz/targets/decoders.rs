@@ -3,8 +3,8 @@
 #![no_main]
 
 use menagerie_model::znode::{DataForm, DataView, ZnodePath};
+use menagerie_service::znode::shown;
 use serde_json::Value;
-use server::service::znode::shown;
 
 /// 64 KiB, and the end of the line that reached them.
 const MAX_DECODED_BYTES: usize = 64 * 1024 + 100;

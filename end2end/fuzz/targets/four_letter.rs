@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use server::zk::{clients, conf, config, mntr, srvr};
+use menagerie_zookeeper::{clients, conf, config, mntr, srvr};
 
 /// Of a text that isn't ZooKeeper's.
 const MAX_QUOTED_CHARS: usize = 80;

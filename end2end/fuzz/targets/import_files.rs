@@ -5,9 +5,9 @@
 use std::io::Write;
 
 use flate2::{Compression, write::GzEncoder};
+use menagerie_core::import_file::{Limits, read};
 use menagerie_model::znode::{ZnodePath, change::ZnodeFault};
 use serde_json::Value;
-use server::import_file::{Limits, read};
 
 /// Small enough for the fuzzer to reach.
 const TIGHT: Limits = Limits { in_memory: 2_000, total: 3_000 };

@@ -3,7 +3,7 @@
 #![no_main]
 
 use menagerie_model::{MyId, ensemble::log::LogEntry};
-use server::zk::log::{self, Entries};
+use menagerie_zookeeper::{log, log::Entries};
 
 /// Kubernetes puts it before each line.
 const TIME: &str = "2026-01-02T03:04:05.000000006Z";

@@ -12,21 +12,22 @@ use axum::{
     http::{Method, request::Parts},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem;
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
 use menagerie_model::{
     access::{AccountForm, AccountId, BindingId, Fresh, PeopleQuery},
     error::AppError,
 };
 use menagerie_routes as routes;
 use menagerie_routes::Address;
+use menagerie_service::Services;
 pub(crate) use own::{change_password, create_token, end_session, revoke_token};
 use serde::{Deserialize, de::DeserializeOwned};
 
-use super::{AppState, problem, ui};
-use crate::{
-    context::OpContext,
-    error::{Error, Result},
-    service::Services,
-};
+use super::{AppState, ui};
 
 /// What the page of people sends: a new account, or whose password to make anew.
 #[derive(Deserialize)]

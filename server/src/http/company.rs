@@ -8,24 +8,24 @@ use axum::{
     http::{HeaderMap, HeaderValue, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem;
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    account::{Accounts, Returned, Visitor},
+};
 use serde::Deserialize;
 use tower_sessions::Session;
 
 use super::{
     access::lead,
-    problem,
     session::cookie,
     sign_in::{hold, local},
-};
-use crate::{
-    context::OpContext,
-    error::{Error, Result},
-    service::{
-        Services,
-        account::{Accounts, Returned, Visitor},
-    },
 };
 
 /// The cookie's name.

@@ -7,15 +7,13 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::access::{CredentialForm, CredentialId};
 use menagerie_routes as routes;
+use menagerie_service::{Services, access::Secrets};
 use serde::Deserialize;
 
 use super::access::lead;
-use crate::{
-    context::OpContext,
-    service::{Services, access::Secrets},
-};
 
 /// What is typed to add one.
 #[derive(Deserialize)]

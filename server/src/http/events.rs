@@ -11,20 +11,16 @@ use std::sync::Arc;
 use axum::{
     Extension,
     extract::{Path, Query, State},
-    http::HeaderName,
     response::Response,
 };
 use feed::{EnsembleFeed, PanelFeed};
 use fleet::FleetFeed;
+use menagerie_api::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
+use menagerie_service::Services;
 use operation::{OperationFeed, OperationsFeed};
 use znode::ZnodeFeed;
-
-use super::problem;
-use crate::{context::OpContext, service::Services};
-
-/// Told to a proxy: nginx would keep events back until it has a buffer full.
-pub(super) const AT_ONCE: [(HeaderName, &str); 1] = [(HeaderName::from_static("x-accel-buffering"), "no")];
 
 /// What surrounds every page, and nothing else.
 pub(crate) async fn panel(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Response {

@@ -17,6 +17,8 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::{problem, problem::problem};
+use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId,
     action::{create::CreateForm, setting::ConfigureForm},
@@ -25,6 +27,7 @@ use menagerie_model::{
     plan::{Intent, RestartBy},
 };
 use menagerie_routes as routes;
+use menagerie_service::Services;
 use serde::Deserialize;
 
 pub use self::znodes::Attempt;
@@ -37,8 +40,6 @@ pub(crate) use self::{
     znode_import::import_znodes,
     znodes::{carry_znodes, change_znode, undo_znode_change},
 };
-use super::problem::{self, problem};
-use crate::{context::OpContext, error::Result, service::Services};
 
 /// The ensemble that an address names by its cluster, namespace and name.
 type EnsemblePath = Path<EnsembleName>;

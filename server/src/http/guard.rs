@@ -10,12 +10,14 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use futures::StreamExt as _;
+use menagerie_api::problem::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::error::AppError;
+use menagerie_service::account::Accounts;
 use tokio::time::timeout;
 use tracing::error;
 
-use super::{problem::problem, session::BadToken};
-use crate::{context::OpContext, service::account::Accounts};
+use super::session::BadToken;
 
 /// Lets only signed-in people through. As long as nobody is known, nobody is refused for being unknown.
 pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
@@ -63,7 +65,7 @@ const READ_AWAY: Duration = Duration::from_secs(2);
 /// Refuses a body that says it is longer than any of ours, before anything is made of it. One that does not say is cut off while it is read.
 pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
-    if length.is_none_or(|length| length <= super::body_limit(request.uri().path())) {
+    if length.is_none_or(|length| length <= menagerie_api::body_limit::body_limit(request.uri().path())) {
         return next.run(request).await;
     }
     let mut body = request.into_body().into_data_stream();

@@ -4,8 +4,7 @@
 use std::sync::Arc;
 
 use axum::{extract::State, http::StatusCode};
-
-use crate::service::Services;
+use menagerie_service::Services;
 
 /// The process answers.
 pub(crate) async fn healthz() -> &'static str {

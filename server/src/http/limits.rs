@@ -17,14 +17,10 @@ use axum::{
     response::Response,
 };
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter, clock::Clock, middleware::StateInformationMiddleware};
+use menagerie_api::problem::problem;
+use menagerie_core::{config::LimitsConfig, context::OpContext};
 use menagerie_model::error::AppError;
-
-use super::problem::problem;
-use crate::{
-    config::LimitsConfig,
-    context::OpContext,
-    service::account::{Visitor, counted},
-};
+use menagerie_service::account::{Visitor, counted};
 
 const LIMIT: HeaderName = HeaderName::from_static("ratelimit-limit");
 const REMAINING: HeaderName = HeaderName::from_static("ratelimit-remaining");

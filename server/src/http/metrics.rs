@@ -4,9 +4,8 @@
 use std::sync::Arc;
 
 use axum::{Router, extract::State, http::header, response::IntoResponse, routing::get};
+use menagerie_service::Services;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;
-
-use crate::service::Services;
 
 /// `/metrics` and nothing else.
 pub fn router(services: Arc<Services>) -> Router {

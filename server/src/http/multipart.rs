@@ -4,9 +4,8 @@ use axum::{
     body::Bytes,
     extract::{FromRequest, Multipart, Request, multipart::MultipartError},
 };
+use menagerie_core::error::{Error, Result};
 use menagerie_model::error::AppError;
-
-use crate::error::{Error, Result};
 
 /// A field of a form.
 pub struct Part {

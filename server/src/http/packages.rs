@@ -15,6 +15,8 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use menagerie_api::{problem, problem::problem};
+use menagerie_core::{context::OpContext, error::Error};
 use menagerie_model::{
     action::create::{Field, FieldFault},
     error::AppError,
@@ -22,24 +24,16 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_routes::Address;
+use menagerie_service::{
+    Services,
+    package::{Asked, Confirmed, Settled},
+};
 pub(crate) use operator::{change as change_operator, create as create_operator};
 use serde::Deserialize;
 pub(crate) use update::update;
 
 use self::upload::{Upload, read};
-use super::{
-    AppState,
-    problem::{self, problem},
-    ui,
-};
-use crate::{
-    context::OpContext,
-    error::Error,
-    service::{
-        Services,
-        package::{Asked, Confirmed, Settled},
-    },
-};
+use super::{AppState, ui};
 
 /// Checks an archive, or publishes one that was checked.
 pub(crate) async fn publish(

@@ -12,15 +12,11 @@ use axum::{
     middleware::Next,
     response::Response,
 };
+use menagerie_core::{config::SessionConfig, context::OpContext};
 use menagerie_routes as routes;
+use menagerie_service::account::{Accounts, PERSON, Person, Visitor, WebSessions};
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
-
-use crate::{
-    config::SessionConfig,
-    context::OpContext,
-    service::account::{Accounts, PERSON, Person, Visitor, WebSessions},
-};
 
 /// The cookie's name.
 pub const COOKIE: &str = "menagerie_session";

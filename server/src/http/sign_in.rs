@@ -8,19 +8,17 @@ use axum::{
     http::{HeaderMap, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem;
+use menagerie_core::{context::OpContext, error::Error};
 use menagerie_model::error::AppError;
 use menagerie_routes as routes;
+use menagerie_service::account::{Accounts, PERSON, Person, Visitor};
 use secrecy::SecretString;
 use serde::Deserialize;
 use tower_sessions::Session;
 use tracing::warn;
 
-use super::{company, problem};
-use crate::{
-    context::OpContext,
-    error::Error,
-    service::account::{Accounts, PERSON, Person, Visitor},
-};
+use super::company;
 
 /// Longest name that is written back into the form.
 const TYPED_NAME: usize = 100;

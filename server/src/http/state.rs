@@ -5,12 +5,10 @@ use std::{ops::Deref, sync::Arc};
 use app::shell::Scripts;
 use axum::extract::FromRef;
 use leptos::config::LeptosOptions;
+use menagerie_core::config::CargoLeptos;
+use menagerie_service::{Services, account::Accounts};
 
 use super::page_files;
-use crate::{
-    config::CargoLeptos,
-    service::{Services, account::Accounts},
-};
 
 /// Services and options. Every layer of the router copies it for every request, so it is one counted reference.
 #[derive(Clone)]

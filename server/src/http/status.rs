@@ -8,18 +8,19 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use menagerie_api::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
 use menagerie_routes as routes;
+use menagerie_service::Services;
 use serde::Deserialize;
 
 use super::{
     AppState,
     access::{lead, read, show},
-    problem,
     trace::RequestId,
     ui,
 };
-use crate::{context::OpContext, service::Services};
 
 #[derive(Default, Deserialize)]
 struct Link {

@@ -9,10 +9,10 @@ use axum::{
     middleware::Next,
     response::Response,
 };
+use menagerie_core::context::OpContext;
+use menagerie_service::Services;
 use tracing::{debug, error, info};
 use uuid::Uuid;
-
-use crate::{context::OpContext, service::Services};
 
 /// The header that carries the id.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");

@@ -20,11 +20,12 @@ use axum::{
 };
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
+use menagerie_api::problem::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::{access::Fresh, error::AppError, package::Reviewed, znode::import::ImportFound};
 use signed::Signed;
 
-use super::{AppState, forms::Attempt, language, problem::problem};
-use crate::context::OpContext;
+use super::{AppState, forms::Attempt, language};
 
 /// Every page but the sign-in page, and the server functions that pages call.
 pub fn pages(state: &AppState) -> Router<AppState> {

@@ -8,12 +8,12 @@ use std::{
     process::Stdio,
 };
 
+use menagerie_core::config::program_folders;
 use secrecy::SecretString;
 use tempfile::TempDir;
 use tokio::process::Command;
 
 use super::folder::Folder;
-use crate::config::program_folders;
 
 /// Where installers put them without a word to PATH: Debian and its kin, Red Hat's, Homebrew on both kinds of Mac, Postgres.app.
 const HIDDEN: [(&str, &str); 5] = [

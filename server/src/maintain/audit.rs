@@ -1,7 +1,8 @@
 //! `menagerie audit verify`: checks the audit's chain and says so on the terminal. Changes nothing.
 
+use menagerie_store::{ChainState, Store};
+
 use super::Report;
-use crate::store::{ChainState, Store};
 
 /// Checks the chain of a store.
 pub async fn check(store: &Store) -> Report {

@@ -4,19 +4,18 @@ use std::time::Duration;
 
 use comfy_table::{ContentArrangement, Table, presets::NOTHING};
 use futures::future::join_all;
+use menagerie_core::{
+    clock::Clock,
+    config::{ClusterConfig, Config, PrometheusConfig},
+    error::Error,
+};
+use menagerie_integrations::{company::Company, prometheus::Prometheus};
+use menagerie_kubernetes::{Cluster, needs};
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
+use menagerie_store::Store;
 use tokio::time::{sleep, timeout};
 
 use super::Report;
-use crate::{
-    clock::Clock,
-    cluster::{Cluster, needs},
-    company::Company,
-    config::{ClusterConfig, Config, PrometheusConfig},
-    error::Error,
-    prometheus::Prometheus,
-    store::Store,
-};
 
 /// For so long a cluster may take until it has been read, and Postgres until it answers.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -106,7 +105,7 @@ async fn prometheus(config: &PrometheusConfig) -> Row {
 }
 
 async fn backups(config: &Config) -> Option<Row> {
-    let tried = match crate::archive::of(&config.backup).transpose()? {
+    let tried = match menagerie_integrations::archive::of(&config.backup).transpose()? {
         Ok(archive) => archive
             .check()
             .await

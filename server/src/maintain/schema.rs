@@ -1,6 +1,6 @@
 //! `menagerie migrate`: for the owner of the schema, where the panel's own role may not change it.
 
-use crate::store::{Result, Store};
+use menagerie_store::{Result, Store};
 
 pub(super) async fn migrate(store: &Store) -> Result<String> {
     let before = store.newest_applied().await?.unwrap_or_default();

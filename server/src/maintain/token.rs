@@ -1,21 +1,21 @@
 //! `menagerie token create`: a program's account and a token of it, recorded in the audit like any other.
 
 use clap::Args;
+use menagerie_core::{
+    clock::Clock,
+    error::{Error, Result},
+};
 use menagerie_model::{
     access::{AccountKind, Binding},
     audit::AuditAction,
     error::AppError,
 };
+use menagerie_service::access::{check, secret};
+use menagerie_store::{AccessChange, AuditIntent, Changed, Store};
 use serde_json::json;
 use uuid::Uuid;
 
 use super::Report;
-use crate::{
-    clock::Clock,
-    error::{Error, Result},
-    service::access::{check, secret},
-    store::{self, AccessChange, AuditIntent, Changed, Store},
-};
 
 /// Who did it and from where, as the audit says: whoever reaches the database needs no account.
 const TERMINAL: &str = "terminal";
@@ -43,7 +43,7 @@ pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
     let account = program(store, &name, &limit).await?;
     let (made, expires_at) = (secret::token(), Clock.now().plus_ms(i64::from(days) * DAY_MS));
     let after = json!({ "account": name, "token": name, "hint": made.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
-    let new = store::NewToken { id: Uuid::now_v7(), account, name, secret_hash: made.hash, hint: made.hint, limit, expires_at };
+    let new = menagerie_store::NewToken { id: Uuid::now_v7(), account, name, secret_hash: made.hash, hint: made.hint, limit, expires_at };
     match change(store, AuditAction::CreateToken, &AccessChange::CreateToken(new), after).await? {
         Changed::Done => Ok(Report::well(made.secret)),
         _ => Err(refused("it has a token of that name; revoke it first, on the access page or by REST")),

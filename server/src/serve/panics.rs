@@ -5,9 +5,8 @@ use std::{
     panic,
 };
 
+use menagerie_core::error::said;
 use tracing::error;
-
-use crate::error::said;
 
 /// From now on a panic is a line of the log.
 pub(super) fn to_log() {

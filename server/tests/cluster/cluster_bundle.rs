@@ -1,14 +1,14 @@
 //! Our own bundle on a real node: it serves, it can be written again, its members join and leave by reconfig, and a lost volume is filled.
 
 use kube::api::{Patch, PatchParams};
-use menagerie_model::action::create::CreateSpec;
-use secrecy::ExposeSecret as _;
-use serde_json::json;
-use server::{
-    cluster::WriteError,
+use menagerie_core::{
     config::Route,
     observed::{Answer, Mode},
 };
+use menagerie_kubernetes::WriteError;
+use menagerie_model::action::create::CreateSpec;
+use secrecy::ExposeSecret as _;
+use serde_json::json;
 
 use crate::support::kube::{Site, spec};
 
@@ -33,7 +33,8 @@ async fn a_bundle_becomes_an_ensemble_that_serves_and_writing_it_again_changes_n
 
     site.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
     assert_eq!(secret(&site).await.expose_secret(), password.expose_secret());
-    let pods = |seen: &server::observed::ObservedEnsemble| seen.members.iter().map(|m| m.facts.clone().unwrap().uid).collect::<Vec<_>>();
+    let pods =
+        |seen: &menagerie_core::observed::ObservedEnsemble| seen.members.iter().map(|m| m.facts.clone().unwrap().uid).collect::<Vec<_>>();
     let again = site.seen("zk-new").unwrap();
     assert_eq!(pods(&first), pods(&again));
     assert!(!again.rolling_out);

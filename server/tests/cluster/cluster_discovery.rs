@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use kube::api::DeleteParams;
-use menagerie_model::ensemble::driver::{DriverKind, Layout};
-use server::{
-    cluster::DoorError,
+use menagerie_core::{
     config::Route,
     observed::{Answer, Mode},
-    zk::four_letter,
 };
+use menagerie_kubernetes::DoorError;
+use menagerie_model::ensemble::driver::{DriverKind, Layout};
+use menagerie_zookeeper::four_letter;
 
 use crate::support::kube::Site;
 

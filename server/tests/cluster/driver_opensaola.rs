@@ -24,11 +24,11 @@ use menagerie_model::{
     package::{PackageDeed, PackageObstacle, PackageState},
     plan::{Intent, Step},
 };
-use serde_json::{Value, json};
-use server::service::{
+use menagerie_service::{
     Services,
     package::{Asked, Confirmed, ConfirmedUpdate, Settled},
 };
+use serde_json::{Value, json};
 
 use crate::{
     create_data::{placed, pods_are_as_typed},
@@ -65,7 +65,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
     placed(form, "preferred_hostname")
 }
 
-pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> server::config::Config {
+pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
     config.versions.push(menagerie_model::action::create::VersionOffer {
         version: "3.7.2".into(),

@@ -24,8 +24,8 @@ use menagerie_model::{
     operation::{Condition, OperationState, Trouble},
     plan::{GuardFact, Intent, Step},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::{
     operation_configure,
@@ -62,7 +62,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
     }
 }
 
-pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> server::config::Config {
+pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
     config.versions.extend(["3.8.6", "3.9.4", NOWHERE].map(|version| menagerie_model::action::create::VersionOffer {
         version: version.into(),

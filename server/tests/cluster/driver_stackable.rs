@@ -21,8 +21,8 @@ use menagerie_model::{
     operation::Condition,
     plan::{GuardFact, Intent, RestartBy},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::{
     operation_pod_template::{self, wanted},

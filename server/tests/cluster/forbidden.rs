@@ -1,11 +1,11 @@
 //! Operations with Kubernetes permissions in one namespace only.
 
+use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
     EnsembleName,
     action::create::{CreateFault, CreateForm, Field, FieldFault},
     plan::Intent,
 };
-use server::config::ClusterConfig;
 
 use crate::support::{
     ensemble::TestEnsemble,

@@ -8,7 +8,7 @@ use menagerie_model::{
     plan::Intent,
     znode::ZnodeQuery,
 };
-use server::service::Services;
+use menagerie_service::Services;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::{

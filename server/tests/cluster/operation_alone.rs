@@ -7,7 +7,7 @@ use menagerie_model::{
     operation::{OperationState, OperationWish, Trouble},
     plan::{GuardFact, Intent},
 };
-use server::service::Services;
+use menagerie_service::Services;
 
 use crate::support::{
     ensemble::TestEnsemble,

@@ -10,8 +10,8 @@ use menagerie_model::{
     operation::{OperationState, Trouble},
     plan::{DiffLine, GuardFact, Intent, Plan, PlanVerdict},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},

@@ -14,8 +14,8 @@ use menagerie_model::{
     ensemble::finding::Finding,
     plan::{GuardFact, GuardOutcome, Intent, Plan, Step},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::support::{
     ensemble::TestEnsemble,

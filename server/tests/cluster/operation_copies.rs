@@ -22,8 +22,8 @@ use menagerie_model::{
     },
     znode::ZnodeQuery,
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::{

@@ -6,12 +6,13 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, ListParams, Patch, PatchParams},
 };
+use menagerie_core::{clock::Clock, config::Config};
 use menagerie_model::{
     EnsembleName,
     operation::{OperationState, Trouble},
 };
+use menagerie_service::Services;
 use serde_json::json;
-use server::{clock::Clock, config::Config, service::Services};
 
 use crate::support::{
     ensemble::TestEnsemble,
@@ -54,7 +55,7 @@ async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_a
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let shipped = config(&database.url(), vec![ensemble.cluster()]);
-    let operation = server::config::OperationConfig { step_timeout_s: 20, ..shipped.operation.clone() };
+    let operation = menagerie_core::config::OperationConfig { step_timeout_s: 20, ..shipped.operation.clone() };
     let panel = TestPanel::start(Config { operation, ..shipped }).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
 

@@ -12,8 +12,8 @@ use menagerie_model::{
     operation::{Condition, OperationState, StepState, Trouble},
     plan::{GuardFact, Plan, Step},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::support::{
     ensemble::TestEnsemble,

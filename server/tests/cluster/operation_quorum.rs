@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use kube::api::EvictParams;
+use menagerie_core::observed::Committed;
 use menagerie_model::{
     Health, Votes,
     operation::{OperationState, OperationWish, StepState, Trouble},
     plan::{Guard, GuardFact, Intent, Step},
 };
-use server::{observed::Committed, service::Services};
+use menagerie_service::Services;
 
 use crate::support::{
     ensemble::{Shape, TestEnsemble},

@@ -2,6 +2,7 @@
 //! back to what they serve by.
 
 use kube::api::ListParams;
+use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName,
     action::{
@@ -12,7 +13,7 @@ use menagerie_model::{
     plan::{GuardFact, Intent, Untried},
     znode::ZnodeQuery,
 };
-use server::{config::Config, service::Services};
+use menagerie_service::Services;
 
 use crate::{
     operation_upgrade::{NOWHERE, aged, panel_config, to, versions},

@@ -6,9 +6,9 @@ use menagerie_model::{
     plan::{GuardFact, Intent},
     znode::ZnodeQuery,
 };
+use menagerie_service::Services;
 use reqwest::StatusCode;
 use serde_json::json;
-use server::service::Services;
 
 use crate::{
     driver_pravega,

@@ -5,7 +5,7 @@ use menagerie_model::{
     operation::{Condition, OperationState, StepState},
     plan::{Intent, Step},
 };
-use server::store::Store;
+use menagerie_store::Store;
 
 use crate::support::{
     ensemble::TestEnsemble,

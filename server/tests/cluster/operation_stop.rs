@@ -10,9 +10,9 @@ use menagerie_model::{
     plan::{GuardFact, GuardOutcome, Intent},
     znode::ZnodeQuery,
 };
+use menagerie_service::Services;
 use reqwest::StatusCode;
 use serde_json::json;
-use server::service::Services;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},

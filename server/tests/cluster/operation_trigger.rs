@@ -14,8 +14,8 @@ use menagerie_model::{
     operation::{Condition, OperationState, Trouble},
     plan::{GuardFact, Intent, NoTrigger, RestartBy},
 };
+use menagerie_store::Store;
 use serde_json::{Value, json};
-use server::store::Store;
 
 use crate::{
     driver_opensaola, driver_pravega,

@@ -1,6 +1,7 @@
 //! Changing ZooKeeper's version in an ensemble of our own making: the image is written once, members are restarted one by one, the leader last,
 //! while a client writes all the time.
 
+use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName, MyId,
     action::create::{CreateForm, VersionOffer},
@@ -9,7 +10,7 @@ use menagerie_model::{
     operation::{Condition, OperationState, Trouble},
     plan::{GuardFact, Intent, Step, upgrade::VersionChange},
 };
-use server::{config::Config, service::Services};
+use menagerie_service::Services;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},

@@ -12,11 +12,11 @@ use menagerie_model::{
         operator::{OperatorDeed, OperatorQuery},
     },
 };
-use serde_json::{Value, json};
-use server::service::{
+use menagerie_service::{
     Services,
     package::{Asked, AskedOperator, Confirmed, Settled},
 };
+use serde_json::{Value, json};
 
 use crate::support::{
     members,

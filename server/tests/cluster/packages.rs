@@ -7,12 +7,12 @@ use menagerie_model::{
     error::AppError,
     package::{PackageDeed, PackageObstacle, PackageRow, PackageState},
 };
-use reqwest::Response;
-use serde_json::{Value, json};
-use server::service::{
+use menagerie_service::{
     Services,
     package::{Asked, Confirmed, Settled},
 };
+use reqwest::Response;
+use serde_json::{Value, json};
 
 use crate::support::{
     operations::{admin, until},

@@ -2,9 +2,9 @@
 
 use std::{fs, sync::Arc, time::Duration};
 
+use menagerie_core::config::{BackupConfig, ClusterConfig, Route};
 use menagerie_model::{Health, MemberState};
 use serde_json::json;
-use server::config::{BackupConfig, ClusterConfig, Route};
 use tokio::time::sleep;
 
 use crate::support::{

@@ -16,8 +16,8 @@ use menagerie_model::{
     },
     plan::{GuardFact, Intent},
 };
+use menagerie_service::Services;
 use serde_json::{Value, json};
-use server::service::Services;
 
 use crate::{
     driver_opensaola::{self, objects},

@@ -4,11 +4,11 @@
 use std::{fs, path::Path, time::Duration};
 
 use kube::api::{DeleteParams, ListParams};
+use menagerie_core::config::Route;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, MyId, ServerFault, ensemble::finding::Finding, fleet::object_deed::ObjectDeed,
 };
 use serde_json::Value;
-use server::config::Route;
 use tokio::time::{Instant, sleep};
 
 use crate::support::{

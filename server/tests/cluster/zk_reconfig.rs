@@ -1,16 +1,14 @@
 //! Changing who votes on a real ensemble.
 
-use secrecy::SecretString;
-use server::{
-    cluster::PUBLIC_DEFAULT,
-    observed::{Answer, Mode},
-    zk::{
-        config::EnsembleConfig,
-        login,
-        reconfig::{ReconfigError, SuperUser},
-        session::{Host, Hosts},
-    },
+use menagerie_core::observed::{Answer, Mode};
+use menagerie_kubernetes::PUBLIC_DEFAULT;
+use menagerie_zookeeper::{
+    config::EnsembleConfig,
+    login,
+    reconfig::{ReconfigError, SuperUser},
+    session::{Host, Hosts},
 };
+use secrecy::SecretString;
 
 use crate::support::{
     member_wire::{self, Wire},

@@ -2,12 +2,12 @@
 
 use std::sync::atomic::Ordering;
 
+use menagerie_core::config::ReceiverKind;
 use serde_json::{Value, json};
-use server::config::ReceiverKind;
 use tokio::{io::AsyncWriteExt, net::TcpListener};
 
-use crate::support::alerts::{calm, items, limit};
 use crate::support::{
+    alerts::{calm, items, limit},
     operations::until,
     postgres::TestDatabase,
     receivers::{Hook, SECRET, receiver},

@@ -13,10 +13,8 @@ use axum::{
 };
 use futures::{StreamExt, TryStreamExt, stream};
 use hyper::body::Bytes;
-use server::{
-    archive,
-    config::{BackupConfig, BucketConfig},
-};
+use menagerie_core::config::{BackupConfig, BucketConfig};
+use menagerie_integrations::archive;
 use tokio::net::TcpListener;
 
 use crate::support::bucket::TestBucket;

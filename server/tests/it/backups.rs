@@ -5,15 +5,13 @@ mod ownership;
 
 use std::fs;
 
+use menagerie_core::config::BackupConfig;
 use menagerie_model::{
     EnsembleName, Timestamp,
     backup::{Backup, BackupState},
 };
+use menagerie_store::{Claim, Store};
 use serde_json::json;
-use server::{
-    config::BackupConfig,
-    store::{Claim, Store},
-};
 use zookeeper_client::{Acl, Acls, AuthId, CreateMode, Permission};
 
 use crate::support::{

@@ -1,9 +1,9 @@
 //! What people mistype and what others send, through the doors: a clear refusal that names the field, with everything typed still there, and
 //! never a server error.
 
+use menagerie_core::config::ClusterConfig;
 use menagerie_model::plan::Intent;
 use reqwest::{Response, StatusCode, Url};
-use server::config::ClusterConfig;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::support::{

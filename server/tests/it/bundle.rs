@@ -5,16 +5,18 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
+use menagerie_core::config::Route;
 use serde_json::json;
-use server::config::Route;
 
-use crate::support::environment::program;
-use crate::support::kube::{Site, spec};
+use crate::support::{
+    environment::program,
+    kube::{Site, spec},
+};
 
 /// The bundle holds compiled Java, because members have no compiler: it is what its source makes.
 #[test]
 fn the_compiled_probes_are_what_their_source_makes() {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cluster/bundle");
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("kubernetes/src/bundle");
     let made = tempfile::tempdir().unwrap();
     let compiler = program("javac")
         .args(["--release", "8", "-g:none", "-Xlint:-options", "-d"])

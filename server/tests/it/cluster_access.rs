@@ -3,10 +3,11 @@
 use std::{fs, os::unix::fs::PermissionsExt, path::Path, time::Duration};
 
 use kube::config::Kubeconfig;
+use menagerie_core::config::Route;
+use menagerie_kubernetes::Cluster;
 use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 use secrecy::ExposeSecret;
 use serde_json::json;
-use server::{cluster::Cluster, config::Route};
 
 use crate::support::{
     identity::changed_kubeconfig,

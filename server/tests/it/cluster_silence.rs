@@ -2,7 +2,8 @@
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
-use server::{cluster::Cluster, config::Route};
+use menagerie_core::config::Route;
+use menagerie_kubernetes::Cluster;
 use tempfile::NamedTempFile;
 use tokio::{task::JoinHandle, time::Instant};
 

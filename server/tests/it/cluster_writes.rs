@@ -7,13 +7,10 @@ use kube::{
     Api,
     api::{DeleteParams, PostParams},
 };
+use menagerie_core::{clock::Clock, config::Route};
+use menagerie_kubernetes::{Deleted, Evicted, WriteError};
 use menagerie_model::EnsembleName;
 use serde_json::json;
-use server::{
-    clock::Clock,
-    cluster::{Deleted, Evicted, WriteError},
-    config::Route,
-};
 
 use crate::support::{
     ensemble::{Shape, TestEnsemble},

@@ -1,5 +1,6 @@
 //! What Kubernetes does not allow the panel is named before anything is done, and the rest works.
 
+use menagerie_core::config::Route;
 use menagerie_model::{
     Permission,
     action::{ActionKind, create::CreateForm},
@@ -7,7 +8,6 @@ use menagerie_model::{
     error::AppError,
     plan::{Guard, GuardFact, Intent, Plan},
 };
-use server::config::Route;
 
 use crate::support::{
     asked::Asked,

@@ -1,8 +1,8 @@
 //! Roles from groups last only while the provider vouches for the person.
 
+use menagerie_core::config::Config;
 use menagerie_model::access::{GroupRuleForm, TokenForm};
 use serde_json::json;
-use server::config::Config;
 use sqlx::Executor;
 
 use crate::support::{

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use menagerie_kubernetes::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
-use server::cluster::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
 
 use crate::support::roles::given;
 

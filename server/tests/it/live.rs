@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::DeleteParams};
+use menagerie_core::config::Route;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError, znode::DataForm,
 };
-use server::config::Route;
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{

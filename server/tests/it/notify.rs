@@ -3,12 +3,10 @@
 use std::sync::{Arc, Mutex};
 
 use axum::{Router, http::Uri};
+use menagerie_core::config::{ReceiverConfig, ReceiverKind};
+use menagerie_integrations::notify::Message;
 use menagerie_model::{Timestamp, alert::DeliveryFault};
 use serde_json::Value;
-use server::{
-    config::{ReceiverConfig, ReceiverKind},
-    notify::Message,
-};
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
     net::TcpListener,

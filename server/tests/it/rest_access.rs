@@ -5,8 +5,8 @@ use menagerie_model::{
     access::{Binding, Role, Scope, TokenForm},
     audit::AuditAction,
 };
+use menagerie_store::{AccessChange, AuditIntent, NewToken};
 use serde_json::{Value, json};
-use server::store::{AccessChange, AuditIntent, NewToken};
 use sha2::{Digest, Sha256};
 use tokio::time::{Duration, timeout};
 

@@ -1,8 +1,8 @@
 //! The document: as committed, walked as a stranger and as an administrator, and never answered otherwise than it promises.
 
+use menagerie_api::document;
 use menagerie_model::error::AppError;
 use serde_json::{Value, json};
-use server::http::api::document;
 
 use crate::support::{
     panel::{TestPanel, config, empty_namespace, test_cluster},

@@ -3,8 +3,8 @@
 use std::{net::SocketAddr, time::Instant};
 
 use futures::future::join_all;
+use menagerie_core::config::{Config, LimitsConfig};
 use menagerie_model::access::{AccountForm, TokenForm};
-use server::config::{Config, LimitsConfig};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,

@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 
 use futures::StreamExt;
+use menagerie_core::config::{Config, LimitsConfig, ProbeConfig};
 use menagerie_model::access::BindingId;
 use reqwest::cookie::CookieStore;
-use server::config::{Config, LimitsConfig, ProbeConfig};
 use tokio::time::Duration;
 
 use crate::support::{

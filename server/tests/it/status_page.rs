@@ -1,8 +1,9 @@
 //! What people learn of an ensemble without changing it: by a link, and by asking what if.
 
+use menagerie_core::clock::Clock;
 use menagerie_model::{EnsembleName, Health, ensemble::past::PastState, timestamp::DAY};
+use menagerie_store::TimelineRow;
 use serde_json::json;
-use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
 
 use crate::support::{

@@ -5,10 +5,8 @@ use menagerie_model::{
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},
 };
-use server::{
-    maintain::verify_audit,
-    store::{AuditIntent, AuditOutcome, ChainState, Store},
-};
+use menagerie_store::{AuditIntent, AuditOutcome, ChainState, Store};
+use server::maintain::verify_audit;
 use sqlx::{Connection, Executor, PgConnection};
 
 use crate::support::postgres::TestDatabase;

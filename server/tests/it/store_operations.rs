@@ -10,7 +10,7 @@ use menagerie_model::{
     operation::{OperationState, OperationWish, StepState, Trouble, page::OperationQuery},
     plan::{Intent, Plan, PlanVerdict, PlannedStep, Step},
 };
-use server::store::{AuditIntent, BeginError, Ending, Lease, NewOperation, Progress, Store, Wished};
+use menagerie_store::{AuditIntent, BeginError, Ending, Lease, NewOperation, Progress, Store, Wished};
 
 use crate::support::postgres::TestDatabase;
 

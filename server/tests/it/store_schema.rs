@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use menagerie_store::Store;
 use secrecy::SecretString;
-use server::store::Store;
 use sqlx::Executor;
 
 use crate::support::postgres::TestDatabase;

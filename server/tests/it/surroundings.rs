@@ -7,9 +7,10 @@ use axum::{
     http::Request,
 };
 use kube::config::Kubeconfig;
+use menagerie_core::config::ClusterConfig;
+use menagerie_store::Store;
 use reqwest::StatusCode;
 use secrecy::SecretString;
-use server::{config::ClusterConfig, store::Store};
 use sqlx::{Connection, Executor, PgConnection, postgres::PgConnectOptions};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tower::ServiceExt as _;

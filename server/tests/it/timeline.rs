@@ -5,6 +5,7 @@ use kube::{
     Api,
     api::{DeleteParams, Patch, PatchParams},
 };
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName, Health, Timestamp,
     ensemble::{
@@ -14,11 +15,8 @@ use menagerie_model::{
     },
     timestamp::{DAY, HOUR, MINUTE},
 };
+use menagerie_store::{PackedSeries, TimelineRow};
 use serde_json::json;
-use server::{
-    clock::Clock,
-    store::{PackedSeries, TimelineRow},
-};
 use sqlx::Executor;
 use tokio_util::sync::CancellationToken;
 

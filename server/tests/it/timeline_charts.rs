@@ -5,8 +5,8 @@ use menagerie_model::{
     ensemble::series::{Metric, Series},
     timestamp::{DAY, HOUR, MINUTE},
 };
+use menagerie_store::PackedSeries;
 use regex::Regex;
-use server::store::PackedSeries;
 
 use crate::support::{
     members::Members,

@@ -1,5 +1,6 @@
 //! What happens within one second is listed in the order in which it happened.
 
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName,
     access::Scope,
@@ -7,7 +8,7 @@ use menagerie_model::{
     ensemble::timeline::{Event, TimelineQuery},
     timestamp::MINUTE,
 };
-use server::{clock::Clock, store::TimelineRow};
+use menagerie_store::TimelineRow;
 
 use crate::support::{
     members::Members,

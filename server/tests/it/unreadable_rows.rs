@@ -3,9 +3,10 @@
 use std::{collections::BTreeSet, io::Write};
 
 use flate2::{Compression, write::DeflateEncoder};
+use menagerie_core::clock::Clock;
 use menagerie_model::{EnsembleName, access::GroupRuleId, timestamp::HOUR};
+use menagerie_store::TimelineRow;
 use serde_json::{Value, json};
-use server::{clock::Clock, store::TimelineRow};
 use sqlx::Executor;
 
 use crate::support::{

@@ -2,13 +2,8 @@
 
 use std::{net::SocketAddr, time::Duration};
 
-use server::{
-    observed::{Answer, Mode},
-    zk::{
-        admin_server,
-        four_letter::{self, AskError},
-    },
-};
+use menagerie_core::observed::{Answer, Mode};
+use menagerie_zookeeper::{admin_server, four_letter, four_letter::AskError};
 use tokio::net::TcpStream;
 
 use crate::support::{

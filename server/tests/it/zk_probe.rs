@@ -3,6 +3,12 @@
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use futures::FutureExt;
+use menagerie_core::{
+    clock::Clock,
+    config::ProbeConfig,
+    observed::{ObservedEnsemble, ObservedMember},
+};
+use menagerie_kubernetes::{DoorError, MemberStream, Place};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, MemberState,
     ensemble::{
@@ -11,14 +17,8 @@ use menagerie_model::{
         member::{PeerType, PodFacts},
     },
 };
-use server::{
-    clock::Clock,
-    cluster::{DoorError, MemberStream, Place},
-    config::ProbeConfig,
-    live::Present,
-    observed::{ObservedEnsemble, ObservedMember},
-    task::probe::{Prober, open::Open},
-};
+use menagerie_state::Present;
+use menagerie_tasks::probe::{Prober, open::Open};
 use tokio::{
     net::TcpStream,
     time::{sleep, timeout},

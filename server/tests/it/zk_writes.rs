@@ -4,7 +4,7 @@ use menagerie_model::{
     EnsembleName,
     znode::{ZnodePath, change::ZnodeMode},
 };
-use server::zk::{Browsing, session::Session, znodes::Write};
+use menagerie_zookeeper::{Browsing, session::Session, znodes::Write};
 
 use crate::support::{
     member_wire::{Mode, Wire},

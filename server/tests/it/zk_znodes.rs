@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use menagerie_model::{EnsembleName, znode::ZnodePath};
-use server::zk::{
+use menagerie_zookeeper::{
     Browsing,
     name_list::NameRange,
     session::{KnownAs, Session},

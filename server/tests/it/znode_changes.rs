@@ -14,8 +14,8 @@ mod writes;
 
 use std::time::Duration;
 
+use menagerie_core::config::ClusterConfig;
 use serde_json::{Value, json};
-use server::config::ClusterConfig;
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{

@@ -1,7 +1,7 @@
 //! The way to an ensemble is cut in the middle of long work. It fails without a partial result, and comes to its end when it is asked for again.
 
 use menagerie_model::{live::Moved, znode::ZnodePath};
-use server::zk::znodes::Watches;
+use menagerie_zookeeper::znodes::Watches;
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::{

@@ -2,8 +2,8 @@
 
 use std::{collections::HashMap, sync::Arc};
 
+use menagerie_core::context::{Access, AccountEntry, Book, Denials, OpContext, Via};
 use menagerie_model::access::{AccountKind, Binding, Role, Scope};
-use server::context::{Access, AccountEntry, Book, Denials, OpContext, Via};
 use tokio::sync::watch;
 use uuid::Uuid;
 

@@ -1,8 +1,8 @@
 //! Servers that alert on the shared ensemble.
 
+use menagerie_core::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
 use menagerie_model::alert::Rule;
 use serde_json::{Value, json};
-use server::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
 
 use super::{
     members::Members,

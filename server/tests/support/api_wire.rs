@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use kube::config::Kubeconfig;
-use server::config::ClusterConfig;
+use menagerie_core::config::ClusterConfig;
 use tempfile::{NamedTempFile, TempDir};
 use tokio::{
     io::copy_bidirectional,

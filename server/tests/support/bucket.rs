@@ -2,7 +2,7 @@
 
 use std::process::{Child, Stdio};
 
-use server::config::{BackupConfig, BucketConfig};
+use menagerie_core::config::{BackupConfig, BucketConfig};
 use tempfile::TempDir;
 
 use super::{environment::program, operations::until, process::free};
@@ -34,7 +34,7 @@ impl TestBucket {
             ..BucketConfig::default()
         };
         let this = Self { child: command.spawn().unwrap(), config: BackupConfig { s3: Some(s3), ..BackupConfig::default() }, _data: data };
-        let archive = server::archive::of(&this.config).unwrap().unwrap();
+        let archive = menagerie_integrations::archive::of(&this.config).unwrap().unwrap();
         until("the store takes files", 120, async || archive.check().await.is_ok()).await;
         this
     }

@@ -7,15 +7,15 @@ use axum::{
     middleware::from_fn_with_state,
     routing::{get, post},
 };
-use reqwest::{Client, Response, header, redirect::Policy};
-use server::{
+use menagerie_core::{
     clock::Clock,
     config::{FirstAdminConfig, SessionConfig},
     context::{Denials, OpContext},
-    http::{session, sign_in},
-    service::account::Accounts,
-    store::Store,
 };
+use menagerie_service::account::Accounts;
+use menagerie_store::Store;
+use reqwest::{Client, Response, header, redirect::Policy};
+use server::http::{session, sign_in};
 
 pub const PASSWORD: &str = "correct horse battery staple";
 

@@ -10,9 +10,9 @@ use kube::{
     api::PostParams,
     config::{KubeConfigOptions, Kubeconfig},
 };
+use menagerie_core::config::ClusterConfig;
 use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
-use server::config::ClusterConfig;
 
 use super::{environment::Tier, kubelet::Kubelet, loopback, members, node, operations::until, panel::test_cluster};
 

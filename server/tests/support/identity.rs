@@ -11,9 +11,9 @@ use kube::{
     api::{DeleteParams, PostParams},
     config::Kubeconfig,
 };
+use menagerie_core::config::{ClusterConfig, Route};
 use secrecy::SecretString;
 use serde_json::{Value, json};
-use server::config::{ClusterConfig, Route};
 use tempfile::NamedTempFile;
 
 use super::{kube::panel_kubeconfig, operations::until, panel::test_cluster};

@@ -8,16 +8,16 @@ use kube::{
     api::{DeleteParams, DynamicObject, Patch, PatchParams, PostParams},
     core::ApiResource,
 };
-use menagerie_model::{EnsembleName, action::create::CreateSpec};
-use secrecy::SecretString;
-use serde_json::json;
-use server::{
+use menagerie_core::{
     clock::Clock,
-    cluster::{Cluster, Clusters, Place},
     config::{ClusterConfig, Route},
     observed::{Answer, Mode, ObservedEnsemble},
-    zk::{four_letter, reconfig::SuperUser},
 };
+use menagerie_kubernetes::{Cluster, Clusters, Place};
+use menagerie_model::{EnsembleName, action::create::CreateSpec};
+use menagerie_zookeeper::{four_letter, reconfig::SuperUser};
+use secrecy::SecretString;
+use serde_json::json;
 use tokio::{
     task::JoinHandle,
     time::{Instant, sleep},

@@ -21,8 +21,8 @@ use kube::{
     api::{ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams, Preconditions},
     runtime::{WatchStreamExt, watcher},
 };
+use menagerie_core::clock::Clock;
 use serde_json::{Value, json};
-use server::clock::Clock;
 use tokio::{net::TcpStream, time::sleep};
 use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 

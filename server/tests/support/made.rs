@@ -6,7 +6,7 @@ use menagerie_model::{
     operation::Operation,
     plan::{Plan, PlanVerdict},
 };
-use server::service::Services;
+use menagerie_service::Services;
 
 use super::operations::{admin, confirmed, ended, until};
 

@@ -11,9 +11,10 @@ use kube::{
     api::{DeleteParams, PostParams},
     config::{KubeConfigOptions, Kubeconfig},
 };
+use menagerie_core::{config::ClusterConfig, observed::Answer};
+use menagerie_zookeeper::four_letter;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use server::{config::ClusterConfig, observed::Answer, zk::four_letter};
 use tokio::{net::TcpStream, time::sleep};
 
 use super::{

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use menagerie_core::{context::OpContext, error::Error};
 use menagerie_model::{
     EnsembleName, Health, Operation, OperationId,
     error::AppError,
     operation::{OperationState, StepState},
     plan::{Intent, Plan},
 };
-use server::{context::OpContext, error::Error, service::Services};
+use menagerie_service::Services;
 
 use super::actor;
 
@@ -64,7 +65,7 @@ pub async fn ask(services: &Services, name: &EnsembleName, intent: Intent) -> Re
 /// shown.
 pub async fn confirmed(
     read: impl AsyncFn() -> Plan,
-    confirm: impl AsyncFn(Plan) -> server::error::Result<OperationId>,
+    confirm: impl AsyncFn(Plan) -> menagerie_core::error::Result<OperationId>,
 ) -> Result<OperationId, AppError> {
     let mut plan = read().await;
     for _ in 1..READINGS {

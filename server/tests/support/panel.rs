@@ -3,14 +3,13 @@
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
-use menagerie_model::EnsembleStatus;
-use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
-use server::{
-    Panel,
+use menagerie_core::{
     clock::Clock,
     config::{ClusterConfig, Config, FirstAdminConfig, Route},
-    http,
 };
+use menagerie_model::EnsembleStatus;
+use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
+use server::{Panel, http};
 use tokio::net::TcpListener;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
@@ -70,24 +69,24 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         clusters,
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
         oidc: None,
-        session: server::config::SessionConfig { secure_cookie: false, ..Default::default() },
-        probe: server::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
-        operation: server::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
+        session: menagerie_core::config::SessionConfig { secure_cookie: false, ..Default::default() },
+        probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
+        operation: menagerie_core::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
         versions: vec![menagerie_model::action::create::VersionOffer {
             version: "3.9.4".into(),
             image: "docker.io/local/zookeeper:3.9.4".into(),
             driver: Default::default(),
         }],
-        limits: server::config::LimitsConfig { per_second: 1_000, burst: 10_000, ..Default::default() },
+        limits: menagerie_core::config::LimitsConfig { per_second: 1_000, burst: 10_000, ..Default::default() },
         encryption_key_file: None,
         encryption_key: Some("a key for tests, as long as it must be".into()),
-        znodes: server::config::ZnodesConfig {
+        znodes: menagerie_core::config::ZnodesConfig {
             secret: vec![menagerie_model::znode::ZnodePath::parse("/secrets").unwrap()],
             measure_daily: false,
         },
         backup: Default::default(),
-        history: server::config::HistoryConfig { enabled: false },
-        alerts: server::config::AlertsConfig { enabled: false, receivers: Vec::new() },
+        history: menagerie_core::config::HistoryConfig { enabled: false },
+        alerts: menagerie_core::config::AlertsConfig { enabled: false, receivers: Vec::new() },
         prometheus: Vec::new(),
         log: Default::default(),
     }

@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
+use menagerie_store::Store;
 use secrecy::SecretString;
-use server::store::Store;
 use sha2::{Digest, Sha256};
 use sqlx::{
     Connection, Executor, PgConnection,

@@ -14,7 +14,7 @@ use kube::{
     Client, Config,
     config::{KubeConfigOptions, Kubeconfig},
 };
-use server::config::ClusterConfig;
+use menagerie_core::config::ClusterConfig;
 use tempfile::TempDir;
 
 use super::environment::{kubeconfig, repository};

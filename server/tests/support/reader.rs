@@ -2,12 +2,13 @@
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::config::Route;
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
     error::AppError,
     znode::{ZnodeQuery, page::ZnodePage},
 };
-use server::{Panel, config::Route};
+use server::Panel;
 use tokio::time::{Instant, sleep};
 use tokio_util::{
     sync::{CancellationToken, DropGuard},

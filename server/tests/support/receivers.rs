@@ -14,8 +14,8 @@ use axum::{
     http::{HeaderMap, StatusCode},
     routing::post,
 };
+use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use serde_json::Value;
-use server::config::{ReceiverConfig, ReceiverKind};
 use tempfile::TempDir;
 use tokio::{net::TcpListener, task::JoinHandle};
 

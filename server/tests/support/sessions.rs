@@ -3,7 +3,7 @@
 use std::{net::SocketAddr, time::Duration};
 
 use menagerie_model::EnsembleName;
-use server::zk::{
+use menagerie_zookeeper::{
     Browsing,
     session::{Host, Hosts, KnownAs, Opening, Session},
 };

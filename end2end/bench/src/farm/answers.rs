@@ -6,7 +6,7 @@ use crate::fleet::{CLIENT_PORT, Ensemble, Member, Part};
 
 macro_rules! recorded {
     ($name:literal) => {
-        include_str!(concat!("../../../../server/src/zk/fixtures/", $name))
+        include_str!(concat!("../../../../server/zookeeper/src/fixtures/", $name))
     };
 }
 

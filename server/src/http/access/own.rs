@@ -7,13 +7,14 @@ use axum::{
     extract::{Path, Request, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::access::{AccountId, TokenForm, TokenId};
 use menagerie_routes as routes;
+use menagerie_service::Services;
 use secrecy::SecretString;
 use serde::Deserialize;
 
 use super::{AppState, lead, person, read, show};
-use crate::{context::OpContext, service::Services};
 
 /// Ends a web session.
 pub(crate) async fn end_session(

@@ -6,14 +6,15 @@ use axum::response::{
     IntoResponse, Response,
     sse::{Event, Sse},
 };
+use menagerie_api::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     EnsembleName, EnsemblePage, Viewer,
     live::{LiveEvent, News},
 };
+use menagerie_service::Services;
 use serde::Serialize;
 use tokio::time::{Instant, sleep, sleep_until};
-
-use crate::{context::OpContext, http::problem, service::Services};
 
 /// A browser is told of changes at most so often. Counters and beats do not count: a change that follows them is told at once. A page that
 /// many streams show is made once for all of them, so that this costs little.
@@ -91,7 +92,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: OpContext, mut feed: 
             yield Ok::<_, Infallible>(Event::default().data(serde_json::to_string(&event).unwrap_or_default()));
         }
     };
-    (super::AT_ONCE, Sse::new(events)).into_response()
+    (menagerie_api::AT_ONCE, Sse::new(events)).into_response()
 }
 
 /// Counts and clusters beside the page, whenever they differ from what was sent.

@@ -2,14 +2,15 @@
 
 use std::{collections::HashMap, sync::Arc};
 
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     EnsembleName, Shared,
     fleet::{FleetPage, FleetQuery, FleetRow},
     live::{FleetNews, News},
 };
+use menagerie_service::Services;
 
 use super::feed::Feed;
-use crate::{context::OpContext, service::Services};
 
 /// The fleet page: all of it first, then the rows that changed.
 pub(super) struct FleetFeed {

@@ -2,14 +2,15 @@
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     OperationId,
     live::News,
     operation::page::{OperationPage, OperationQuery, OperationsPage},
 };
+use menagerie_service::Services;
 
 use super::feed::Feed;
-use crate::{context::OpContext, service::Services};
 
 /// One operation's page, whole.
 pub(super) struct OperationFeed {

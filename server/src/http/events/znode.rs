@@ -2,18 +2,16 @@
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     EnsembleName, Verb,
     live::{Moved, News, ZnodeNews, ZnodeNow},
     znode::ZnodePath,
 };
+use menagerie_service::{Services, znode::Following};
 use tokio::time::{Instant, timeout};
 
 use super::feed::Feed;
-use crate::{
-    context::OpContext,
-    service::{Services, znode::Following},
-};
 
 /// A beat must not wait for an ensemble that says nothing.
 const PATIENCE: Duration = Duration::from_secs(2);

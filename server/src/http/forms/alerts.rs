@@ -7,14 +7,12 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::alert::{MuteForm, ThresholdForm};
 use menagerie_routes as routes;
+use menagerie_service::Services;
 
-use crate::{
-    context::OpContext,
-    http::access::{lead, lead_with},
-    service::Services,
-};
+use crate::http::access::{lead, lead_with};
 
 /// Takes an alert on.
 pub(crate) async fn acknowledge(

@@ -7,17 +7,13 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_api::download::attachment;
+use menagerie_core::context::OpContext;
 use menagerie_model::{EnsembleName, backup::RestoreForm};
 use menagerie_routes as routes;
+use menagerie_service::Services;
 
-use crate::{
-    context::OpContext,
-    http::{
-        access::{lead, lead_with},
-        download::attachment,
-    },
-    service::Services,
-};
+use crate::http::access::{lead, lead_with};
 
 /// Begins a backup.
 pub(crate) async fn back_up(

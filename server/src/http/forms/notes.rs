@@ -7,20 +7,18 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     EnsembleName,
     access::Scope,
     fleet::{FleetQuery, findings::AcceptForm},
 };
 use menagerie_routes as routes;
+use menagerie_service::Services;
 use serde::Deserialize;
 
 use super::sent;
-use crate::{
-    context::OpContext,
-    http::access::{lead, lead_with},
-    service::Services,
-};
+use crate::http::access::{lead, lead_with};
 
 type Pairs = Form<Vec<(String, String)>>;
 

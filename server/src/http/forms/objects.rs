@@ -7,15 +7,13 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::{problem, problem::problem};
+use menagerie_core::context::OpContext;
 use menagerie_model::{EnsembleName, error::AppError, fleet::object_deed::ObjectDeed};
 use menagerie_routes as routes;
+use menagerie_service::Services;
 
 use super::Confirm;
-use crate::{
-    context::OpContext,
-    http::problem::{self, problem},
-    service::Services,
-};
 
 /// Confirms a deed.
 pub(crate) async fn object(

@@ -7,11 +7,12 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::action::pod_template::PodForm;
 use menagerie_routes as routes;
+use menagerie_service::Services;
 
 use super::{EnsemblePath, lead, sent};
-use crate::{context::OpContext, service::Services};
 
 /// Confirms another pod template: the whole form, and the confirmation.
 pub(crate) async fn pod_template(

@@ -7,11 +7,12 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use menagerie_core::context::OpContext;
 use menagerie_model::plan::Intent;
 use menagerie_routes as routes;
+use menagerie_service::Services;
 
 use super::{Confirm, EnsemblePath, lead};
-use crate::{context::OpContext, service::Services};
 
 /// Confirms a stop, by the ensemble's name typed.
 pub(crate) async fn stop(

@@ -9,6 +9,13 @@ use axum::{
     http::Method,
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem;
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+    import_file,
+    import_file::Limits,
+};
 use menagerie_model::{
     EnsembleName,
     action::create::{Field, FieldFault},
@@ -19,18 +26,13 @@ use menagerie_model::{
     },
 };
 use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    znode::{FILE, Imported, Record, invalid, substitute_acl, substitute_hidden_digests},
+};
 
 use super::znodes::show_changed;
-use crate::{
-    context::OpContext,
-    error::{Error, Result},
-    http::{AppState, api, multipart, problem, ui},
-    import_file::{self, Limits},
-    service::{
-        Services,
-        znode::{FILE, Imported, Record, invalid, substitute_acl, substitute_hidden_digests},
-    },
-};
+use crate::http::{AppState, multipart, ui};
 
 const NAMED_SKIPPED: usize = 10;
 
@@ -135,7 +137,7 @@ fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFaul
 
 /// The znodes of the lines, below another path where one is given.
 fn records(sent: &Sent) -> Result<Vec<Record>> {
-    let mut records = sent.lines.lines().map(|line| api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
+    let mut records = sent.lines.lines().map(|line| menagerie_api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &substitute_acl(&sent.acl)?)?;
     if !sent.to.is_empty() {
         let to = ZnodePath::parse_input(&sent.to).map_err(|fault| invalid((Field::To, FieldFault::Znode(ZnodeFault::Path(fault)))))?;

@@ -9,6 +9,8 @@ use axum::{
     http::{Method, header},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::{body_limit::ZNODE_FIELDS_LIMIT, problem, problem::problem};
+use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
@@ -19,18 +21,10 @@ use menagerie_model::{
     },
 };
 use menagerie_routes as routes;
+use menagerie_service::znode::{Confirmed, invalid};
 
 use super::sent;
-use crate::{
-    context::OpContext,
-    error::Result,
-    http::{
-        AppState, ZNODE_FIELDS_LIMIT, multipart,
-        problem::{self, problem},
-        ui,
-    },
-    service::znode::{Confirmed, invalid},
-};
+use crate::http::{AppState, multipart, ui};
 
 /// A form that was refused, for the page that it stands on.
 #[derive(Clone, Debug)]
@@ -80,7 +74,7 @@ pub(crate) async fn change_znode(
 
 /// Writes znodes that were ticked from one tree into the other.
 pub(crate) async fn carry_znodes(
-    State(services): State<Arc<crate::service::Services>>,
+    State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): Path<EnsembleName>,
     Form(pairs): Form<Vec<(String, String)>>,
@@ -97,7 +91,7 @@ pub(crate) async fn carry_znodes(
 
 /// Undoes a change.
 pub(crate) async fn undo_znode_change(
-    State(services): State<Arc<crate::service::Services>>,
+    State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<OpContext>,
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
 ) -> Response {

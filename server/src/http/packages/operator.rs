@@ -7,22 +7,20 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::{
     error::AppError,
     package::operator::{OperatorDeed, OperatorForm},
 };
 use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    package::{AskedOperator, Confirmed, Settled},
+};
 use serde::Deserialize;
 
 use super::{Confirm, again, back};
-use crate::{
-    context::OpContext,
-    http::problem::problem,
-    service::{
-        Services,
-        package::{AskedOperator, Confirmed, Settled},
-    },
-};
 
 /// What the review page sends: the whole form, and the confirmation.
 #[derive(Deserialize)]

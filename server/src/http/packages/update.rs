@@ -7,15 +7,12 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Redirect, Response},
 };
+use menagerie_api::problem;
+use menagerie_core::context::OpContext;
 use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
+use menagerie_service::{Services, package::ConfirmedUpdate};
 use serde::Deserialize;
-
-use crate::{
-    context::OpContext,
-    http::problem,
-    service::{Services, package::ConfirmedUpdate},
-};
 
 /// What the page sends.
 #[derive(Default, Deserialize)]

@@ -1,14 +1,10 @@
 //! Reading the forms that carry an archive.
 
 use axum::{extract::Request, http::request::Parts, response::Response};
+use menagerie_api::{problem, problem::problem};
+use menagerie_core::context::OpContext;
 
-use crate::{
-    context::OpContext,
-    http::{
-        multipart,
-        problem::{self, problem},
-    },
-};
+use crate::http::multipart;
 
 /// What either form of the page that publishes sends: a file to be checked, or what was checked with a reason.
 #[derive(Default)]

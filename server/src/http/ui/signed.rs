@@ -4,6 +4,8 @@ use std::{sync::Arc, time::Duration};
 
 use app::{response::say_status, server_fns::Backend};
 use async_trait::async_trait;
+use menagerie_api::problem;
+use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
     access::{CompanyPage, CompanyQuery, CredentialsPage, Fresh, PeoplePage, PeopleQuery, SessionsPage, TokensPage, Why, WhyQuery},
@@ -50,17 +52,13 @@ use menagerie_model::{
     },
 };
 use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    package::{Asked, AskedOperator},
+};
 use tokio::time::sleep;
 
-use crate::{
-    context::OpContext,
-    error::Result,
-    http::{forms::Attempt, problem},
-    service::{
-        Services,
-        package::{Asked, AskedOperator},
-    },
-};
+use crate::http::forms::Attempt;
 
 /// So often the list beside a new secret is read again, each time after this pause.
 const AGAIN: u8 = 5;

@@ -3,12 +3,12 @@
 use std::time::Instant;
 
 use kube::api::DeleteParams;
-use menagerie_i18n::ENGLISH;
-use menagerie_model::{alert::Rule, ensemble::timeline::TimelineQuery};
-use server::{
+use menagerie_core::{
     clock::Clock,
     config::{AlertsConfig, ReceiverKind},
 };
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{alert::Rule, ensemble::timeline::TimelineQuery};
 use tokio::sync::Mutex;
 
 use crate::support::{

@@ -21,8 +21,8 @@ use menagerie_model::{
     operation::{Condition, Trouble},
     plan::{Intent, RestartBy},
 };
+use menagerie_service::Services;
 use serde_json::json;
-use server::service::Services;
 
 use crate::{
     driver_pravega::{create, panel_config},

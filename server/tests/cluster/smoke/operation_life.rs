@@ -2,7 +2,7 @@
 
 use kube::api::ListParams;
 use menagerie_model::{EnsembleName, operation::Operation, plan::Intent};
-use server::service::Services;
+use menagerie_service::Services;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},

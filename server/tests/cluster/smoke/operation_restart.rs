@@ -74,13 +74,13 @@ fn restarted(step: &Step) -> Option<(MyId, bool)> {
     }
 }
 
-fn leader_of(services: &server::service::Services, name: &menagerie_model::EnsembleName) -> MyId {
+fn leader_of(services: &menagerie_service::Services, name: &menagerie_model::EnsembleName) -> MyId {
     let status = services.present.board.find(name).expect("it is known").status;
     status.members[usize::from(status.leader.expect("it has a leader"))].myid
 }
 
 /// At no moment fewer than two of three pods are Ready.
-async fn fewest_serving(services: std::sync::Arc<server::service::Services>, name: menagerie_model::EnsembleName) {
+async fn fewest_serving(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
     loop {
         let status = services.present.board.find(&name).expect("it is known").status;
         let ready =

@@ -2,8 +2,8 @@
 
 use kube::api::{Patch, PatchParams};
 use menagerie_model::plan::{Guard, GuardFact, Intent};
+use menagerie_zookeeper::reconfig::SuperUser;
 use serde_json::json;
-use server::zk::reconfig::SuperUser;
 
 use crate::support::{
     ensemble::TestEnsemble,

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use menagerie_model::alert::Severity;
 use serde_json::json;
-use server::config::{ReceiverConfig, ReceiverKind};
 use tokio::{process::Command, time::sleep};
 
 use crate::support::{

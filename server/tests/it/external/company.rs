@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use menagerie_model::access::{AccountId, CompanyQuery, GroupRuleForm, PeopleQuery};
-use server::{
+use menagerie_core::{
     clock::Clock,
-    company::Company,
     config::{Config, OidcConfig},
 };
+use menagerie_integrations::company::Company;
+use menagerie_model::access::{AccountId, CompanyQuery, GroupRuleForm, PeopleQuery};
 
 use crate::support::{
     actor,

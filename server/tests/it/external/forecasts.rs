@@ -2,13 +2,13 @@
 
 use std::fmt::Write;
 
+use menagerie_core::{clock::Clock, config::PrometheusConfig};
 use menagerie_model::{
     Health,
     alert::Rule,
     ensemble::{finding::Finding, series::Metric, timeline::TimelineQuery},
     timestamp::{DAY, MINUTE},
 };
-use server::{clock::Clock, config::PrometheusConfig};
 
 use crate::support::{
     authority::Authority,

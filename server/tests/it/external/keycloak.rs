@@ -1,8 +1,8 @@
 //! Sign-in with a real Keycloak, configured as docs/install.md describes it.
 
+use menagerie_core::config::Config;
 use menagerie_model::access::{CompanyQuery, GroupRuleForm};
 use serde_json::json;
-use server::config::Config;
 
 use crate::support::{
     actor,

@@ -1,7 +1,7 @@
 //! Postgres behind PgBouncer.
 
+use menagerie_store::Store;
 use secrecy::SecretString;
-use server::store::Store;
 
 use crate::support::{
     panel::{TestPanel, config},

@@ -4,12 +4,13 @@ use std::{fs, io::Read};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use flate2::read::GzDecoder;
+use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
     EnsembleName,
     backup::{Backup, BackupState},
 };
+use menagerie_store::Claim;
 use serde_json::Value;
-use server::{clock::Clock, config::BackupConfig, store::Claim};
 use zookeeper_client::{Acl, AuthId, Permission};
 
 use crate::support::{

@@ -4,10 +4,10 @@
 
 use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, process::Command};
 
+use menagerie_core::clock::Clock;
 use menagerie_model::timestamp::{DAY, HOUR};
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
-use server::clock::Clock;
 use sqlx::Executor;
 use tempfile::{NamedTempFile, TempDir};
 use zookeeper_client::{Acls, CreateMode};

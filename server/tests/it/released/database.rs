@@ -3,15 +3,18 @@
 use std::{collections::BTreeMap, fs::File};
 
 use flate2::read::GzDecoder;
+use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
     EnsembleName, Timestamp,
     ensemble::{series::Series, timeline::TimelineQuery},
     timestamp::HOUR,
     znode::{ZnodePath, usage::Usage},
 };
+use menagerie_store::Incarnation;
+use menagerie_zookeeper::znodes::Write;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use server::{clock::Clock, config::BackupConfig, maintain::verify_audit, store::Incarnation, zk::znodes::Write};
+use server::maintain::verify_audit;
 use sqlx::Executor;
 
 use super::{differences, restore_dump};

@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use menagerie_api::document;
 use serde_json::{Value, json};
-use server::http::api::document;
 
 use crate::support::environment::repository;
 

@@ -5,6 +5,7 @@ use std::{
     fs,
 };
 
+use menagerie_core::observed::Committed;
 use menagerie_model::{
     Role, Verb,
     access::{AccountKind, Scheme},
@@ -21,9 +22,9 @@ use menagerie_model::{
     plan::Plan,
     znode::usage::Usage,
 };
+use menagerie_zookeeper::znodes::Write;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
-use server::{observed::Committed, zk::znodes::Write};
 
 use super::differences;
 use crate::support::environment::repository;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_core::config::BackupConfig;
 use proptest::{
     prelude::*,
     strategy::ValueTree,
     test_runner::{Config, RngSeed, TestRunner},
 };
-use server::config::BackupConfig;
 use tokio::sync::oneshot;
 
 use super::*;

@@ -1,4 +1,4 @@
-//! The numbers of an ensemble that never rests, in the format in which they are stored (`server/src/store/history/packed.rs`). Random numbers compress
+//! The numbers of an ensemble that never rests, in the format in which they are stored (`server/store/src/history/packed.rs`). Random numbers compress
 //! worse than real ones.
 
 use std::io::Read;

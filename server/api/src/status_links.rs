@@ -1,0 +1,88 @@
+//! Links to an ensemble's status page.
+
+use std::sync::Arc;
+
+use axum::{Extension, Json, extract::State, http::StatusCode};
+use menagerie_core::context::OpContext;
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{status_link, status_link::StatusLinkForm},
+};
+use menagerie_service::Services;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    access,
+    ensembles::{Address, whole},
+    extract::{Body, Named},
+    wire::Page,
+};
+use crate::problem::Refusal;
+
+/// A link that needs no sign-in.
+#[derive(Serialize, ToSchema)]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "name": "checkout team", "by": "mei", "until": "2027-03-25T09:00:00Z", "secret": null}))]
+pub struct StatusLink {
+    id: String,
+    name: String,
+    by: String,
+    #[schema(format = DateTime)]
+    until: String,
+    /// Its whole address, told once, when it is made.
+    secret: Option<String>,
+}
+
+impl From<status_link::StatusLink> for StatusLink {
+    fn from(status_link::StatusLink { id, name, by, until }: status_link::StatusLink) -> Self {
+        Self { id, name, by, until: until.rfc3339(), secret: None }
+    }
+}
+
+/// For whom, and for how long.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"name": "checkout team", "days": 90}))]
+pub struct NewStatusLink {
+    /// At most 100 characters.
+    name: String,
+    /// 1 to 365.
+    days: u32,
+}
+
+/// Links to the status page that have not expired.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(Address),
+    responses((status = 200, body = Page<StatusLink>)))]
+pub(super) async fn list(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Named(address): Named<Address>,
+) -> Result<Json<Page<StatusLink>>, Refusal> {
+    Ok(whole(services.list_status_links(&cx, &address.into()).await?))
+}
+
+/// Makes a link by which anybody sees whether the ensemble is available, now and in the last 30 days.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(Address), request_body = NewStatusLink,
+    responses((status = 201, body = StatusLink)))]
+pub(super) async fn create(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Named(address): Named<Address>,
+    Body(new): Body<NewStatusLink>,
+) -> Result<(StatusCode, Json<StatusLink>), Refusal> {
+    let (link, fresh) =
+        services.create_status_link(&cx, &address.into(), &StatusLinkForm { name: new.name, days: new.days.to_string() }).await?;
+    Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(fresh.secret), ..link.into() })))
+}
+
+/// Revokes a link.
+#[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(Address, access::Address),
+    responses((status = 204, description = "It is revoked.")))]
+pub(super) async fn revoke(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<OpContext>,
+    Named((cluster, namespace, name, id)): Named<(String, String, String, String)>,
+) -> Result<StatusCode, Refusal> {
+    services.revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

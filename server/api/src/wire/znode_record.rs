@@ -1,0 +1,147 @@
+use menagerie_core::error::Result;
+use menagerie_model::{
+    action::create::Field,
+    znode::{Acl, ZnodePath, change::ZnodeFault},
+};
+use menagerie_service::znode::{Counter, Imported, Record};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::znode_asked::{bytes, wrong};
+
+/// A znode as it is taken along.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}))]
+pub struct ZnodeRecord {
+    #[schema(example = "/config/orders")]
+    path: String,
+    /// Its data, where that is text.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    text: Option<String>,
+    /// Its data as base64, where it is none.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    base64: Option<String>,
+    /// Whether data without bytes is null. If this is absent, it is created empty, and an existing null counts as the same.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    null: Option<bool>,
+    /// Whether an existing znode keeps its data, even with `replace`: for parents whose data is unknown.
+    #[serde(default, rename = "keepData")]
+    #[schema(nullable = false)]
+    keep_data: bool,
+    /// Entries like `sasl:kafka:cdrwa`; everybody may do everything where there are none.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    acl: Vec<String>,
+    /// The number of its next sequential child. Its counter is advanced to this after the request's znodes are created.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    sequence: u32,
+}
+
+/// The sequence counter of a znode.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"path": "/tables/visits/log", "sequence": 40}))]
+pub struct ZnodeCounter {
+    #[schema(example = "/tables/visits/log")]
+    path: String,
+    /// The number of its next sequential child.
+    sequence: u32,
+}
+
+impl ZnodeCounter {
+    pub fn read(self) -> Result<Counter> {
+        let parent = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+        Ok(Counter { parent, next: self.sequence })
+    }
+}
+
+/// Znodes to be created.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[schema(example = json!({"znodes": [{"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}], "replace": false, "reason": "CHG-1107"}))]
+pub struct ImportZnodes {
+    /// As an export has them, parents first.
+    pub znodes: Vec<ZnodeRecord>,
+    /// Counters to advance. If a tree takes several requests, send them with the last, instead of with their znodes.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub counters: Vec<ZnodeCounter>,
+    /// Entries like `sasl:kafka:cdrwa`, which replace those whose digests are hidden.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub substitute_acl: Vec<String>,
+    /// Whether znodes that hold something else get the data that is sent.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub replace: bool,
+    /// Kept in the audit; at most 500 characters. A dry run needs none.
+    #[serde(default)]
+    #[schema(example = "CHG-1107", nullable = false)]
+    pub reason: String,
+}
+
+/// What an import did, or would do.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"number": 4712, "created": 1, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": []}))]
+pub struct ZnodesImported {
+    /// Its number in the audit, by which it can be undone; null where nothing was written.
+    pub number: Option<i64>,
+    pub created: u64,
+    pub replaced: u64,
+    /// Those that were so already.
+    pub same: u64,
+    /// Those that hold something else and were left alone.
+    pub conflicts: u64,
+    /// The first 20 of them.
+    pub first: Vec<String>,
+    /// Parents whose sequence counters are not carried over, so that their sequential children would get numbers again.
+    pub counters_behind: Vec<String>,
+}
+
+impl ZnodeRecord {
+    /// The znode that it means.
+    pub fn read(self) -> Result<Record> {
+        let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
+        let data = bytes(self.text.as_deref(), self.base64.as_deref())?;
+        let entries = if self.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { self.acl };
+        let entry = |entry: String| entry.parse::<Acl>().map_err(|_| wrong(Field::Acl, ZnodeFault::bad_acl_entry(&entry)));
+        let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
+        Ok(Record { sequence: self.sequence, keeps_data: self.keep_data, ..Record::new(path, data, self.null, acl) })
+    }
+}
+
+impl From<Imported> for ZnodesImported {
+    fn from(imported: Imported) -> Self {
+        let Imported { number, created, replaced, same, conflicts, first, counters_behind } = imported;
+        Self {
+            number,
+            created,
+            replaced,
+            same,
+            conflicts,
+            first: first.iter().map(ToString::to_string).collect(),
+            counters_behind: counters_behind.into_iter().map(String::from).collect(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_znode_goes_out_and_comes_in_unchanged() {
+        for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
+            let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
+            let line = record.line();
+            assert_eq!(line.lines().count(), 1);
+            assert_eq!(serde_json::from_str::<ZnodeRecord>(&line).unwrap().read().unwrap(), record);
+        }
+    }
+}

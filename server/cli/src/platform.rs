@@ -1,0 +1,138 @@
+//! Packages and operators of OpenSaola as they are typed.
+
+mod ask;
+mod pack;
+mod table;
+
+use std::path::PathBuf;
+
+pub(crate) use ask::{operator, package};
+use clap::{Args, Subcommand};
+
+/// Packages of OpenSaola.
+#[derive(Subcommand, Debug)]
+pub enum Package {
+    /// List all that the token can see.
+    List {
+        /// Filter by cluster.
+        #[arg(long)]
+        cluster: Option<String>,
+    },
+    /// Show one, with the ensembles that use it.
+    Show {
+        /// `cluster/package`.
+        package: String,
+    },
+    /// Validate a package and show what it would replace, without publishing it.
+    Check(Archive),
+    /// Publish a package; OpenSaola then installs it.
+    Publish {
+        #[command(flatten)]
+        archive: Archive,
+        /// The reason, kept in the audit.
+        #[arg(long, default_value = "")]
+        reason: String,
+        /// Publish only if it replaces this package, as shown by `check`.
+        #[arg(long)]
+        replaces: Option<String>,
+    },
+    /// Enable a package. The one that is enabled now is disabled first.
+    Enable(OfPackage),
+    /// Disable a package.
+    Disable(OfPackage),
+    /// Delete a package.
+    Remove(OfPackage),
+    /// Delete a package that failed to install, and enable the previous one.
+    Heal(OfPackage),
+    /// Give an ensemble the enabled package. Its operator may then restart members in its own order.
+    Update {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Take back an update that OpenSaola can't carry out.
+        #[arg(long)]
+        take_back: bool,
+        #[command(flatten)]
+        confirm: Confirm,
+    },
+}
+
+/// A package that is not published yet.
+#[derive(Args, Debug)]
+pub struct Archive {
+    /// The Kubernetes cluster.
+    pub cluster: String,
+    /// A folder, or a tar archive, optionally compressed with gzip or zstd.
+    pub file: PathBuf,
+}
+
+/// A change of a package.
+#[derive(Args, Debug)]
+pub struct OfPackage {
+    /// `cluster/package`.
+    pub package: String,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// MiddlewareOperators of OpenSaola.
+#[derive(Subcommand, Debug)]
+pub enum Operator {
+    /// List all that the token can see.
+    List {
+        /// Filter by cluster.
+        #[arg(long)]
+        cluster: Option<String>,
+    },
+    /// Create one from the enabled package.
+    Create(New),
+    /// Upgrade one to the enabled package, and keep its own fields.
+    Upgrade(OfOperator),
+    /// Finish an interrupted upgrade.
+    Restore(OfOperator),
+    /// Delete one that no ensemble needs.
+    Remove(OfOperator),
+}
+
+/// A new operator.
+#[derive(Args, Debug)]
+pub struct New {
+    /// `cluster/namespace/name`.
+    pub operator: String,
+    /// `standard` (one pod) or `highly-available` (three).
+    #[arg(long, default_value = "standard")]
+    pub topology: String,
+    /// The registry of its image, optionally with a port.
+    #[arg(long)]
+    pub repository: String,
+    /// The project in the registry.
+    #[arg(long, default_value = "middleware")]
+    pub project: String,
+    /// The namespaces it watches, separated by commas; all if omitted.
+    #[arg(long)]
+    pub watch: Option<String>,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// A change of an operator.
+#[derive(Args, Debug)]
+pub struct OfOperator {
+    /// `cluster/namespace/name`.
+    pub operator: String,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// How a change is confirmed.
+#[derive(Args, Debug)]
+pub struct Confirm {
+    /// The reason, kept in the audit.
+    #[arg(long, default_value = "")]
+    pub reason: String,
+    /// Confirm only the plan with this fingerprint.
+    #[arg(long)]
+    pub plan: Option<String>,
+    /// Show what would be done, without doing it.
+    #[arg(long)]
+    pub dry_run: bool,
+}

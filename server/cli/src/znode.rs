@@ -1,0 +1,266 @@
+//! Znodes as they are typed: read, found, changed, and taken along.
+
+mod ask;
+mod clear;
+mod export;
+mod folder;
+mod import;
+mod restore;
+mod source;
+
+use std::path::PathBuf;
+
+pub(crate) use ask::run;
+use clap::{Args, Subcommand};
+
+/// Znodes.
+#[derive(Subcommand, Debug)]
+pub enum Znodes {
+    /// Show a znode's stat and data.
+    Get {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Its path.
+        path: String,
+    },
+    /// List a znode's children.
+    Ls {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Its path.
+        #[arg(default_value = "/")]
+        path: String,
+    },
+    /// Search names and data below a znode.
+    Find {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// The text, in capitals or not.
+        text: String,
+        /// Where to search.
+        #[arg(long, default_value = "/")]
+        below: String,
+    },
+    /// Create a znode.
+    Create {
+        #[command(flatten)]
+        at: At,
+        #[command(flatten)]
+        data: Data,
+        /// `persistent`, `sequential` or `container`.
+        #[arg(long, default_value = "persistent")]
+        mode: String,
+        /// Have ZooKeeper delete it after this time without changes or children. Needs extendedTypesEnabled=true.
+        #[arg(long, value_name = "SECONDS")]
+        ttl: Option<u32>,
+    },
+    /// Replace a znode's ACL.
+    Acl {
+        #[command(flatten)]
+        at: At,
+        /// Entries like `sasl:kafka:cdrwa`.
+        #[arg(required = true)]
+        entries: Vec<String>,
+        /// The ACL version that you read. Without it, the current one is replaced.
+        #[arg(long)]
+        version: Option<i64>,
+        /// Change this many znodes: it and everything below it. A wrong number changes nothing and names the right one.
+        #[arg(long)]
+        all: Option<u64>,
+    },
+    /// Replace a znode's data.
+    Set {
+        #[command(flatten)]
+        at: At,
+        #[command(flatten)]
+        data: Data,
+        /// The version that you read. Without it, the current one is replaced.
+        #[arg(long)]
+        version: Option<i64>,
+    },
+    /// Limit what may stand at and below a znode. Without limits its quota is removed.
+    Quota {
+        #[command(flatten)]
+        at: At,
+        /// Log a warning above this many znodes.
+        #[arg(long)]
+        znodes: Option<u64>,
+        /// Log a warning above this many bytes, e.g. 10M.
+        #[arg(long)]
+        bytes: Option<String>,
+        /// Reject writes above this many znodes. Needs ZooKeeper 3.7 or later with enforceQuota=true.
+        #[arg(long)]
+        hard_znodes: Option<u64>,
+        /// Reject writes above this many bytes.
+        #[arg(long)]
+        hard_bytes: Option<String>,
+    },
+    /// Copy a znode with everything below it.
+    Copy {
+        #[command(flatten)]
+        at: At,
+        /// The new path.
+        to: String,
+    },
+    /// Move a znode with everything below it.
+    Move {
+        #[command(flatten)]
+        at: At,
+        /// The new path.
+        to: String,
+    },
+    /// Delete a znode.
+    Delete {
+        #[command(flatten)]
+        at: At,
+        /// Delete this many znodes: it and everything below it. A wrong number deletes nothing and names the right one.
+        #[arg(long)]
+        all: Option<u64>,
+        /// Delete nothing if a znode was created below it after this zxid, which --dry-run shows.
+        #[arg(long, value_name = "ZXID")]
+        newest: Option<String>,
+        /// Show what would be deleted, and whether that could be undone.
+        #[arg(long)]
+        dry_run: bool,
+    },
+    /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
+    ///
+    /// Ephemeral znodes stay, and so do children that are created meanwhile.
+    Clear {
+        #[command(flatten)]
+        at: At,
+        /// Delete only this many, the first by name.
+        #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+        limit: Option<u64>,
+        /// Children per batch. Each batch is one change in the audit.
+        #[arg(long, default_value_t = 50_000)]
+        batch: u64,
+    },
+    /// List the changes made with Menagerie.
+    Changes {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// At and below this path.
+        #[arg(default_value = "/")]
+        path: String,
+    },
+    /// Undo a change.
+    Undo {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Its number, as shown by `changes`.
+        number: i64,
+    },
+    /// Export a znode and everything below it as JSON lines, or into a folder.
+    Export {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Its path.
+        path: String,
+        /// Write a folder for each znode, with its data in the file `%data`.
+        #[arg(long, value_name = "FOLDER")]
+        to: Option<PathBuf>,
+    },
+    /// List the backups of an ensemble's znodes.
+    Backups {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// Import znodes from JSON lines or a folder. Existing znodes are left unchanged unless --replace is given.
+    Import {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// A file of JSON lines, also a backup, a folder, or - for the standard input.
+        from: PathBuf,
+        #[command(flatten)]
+        how: Importing,
+    },
+    /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged unless --replace is given.
+    Transfer {
+        /// From `cluster/namespace/name`.
+        ensemble: String,
+        /// Its path.
+        path: String,
+        /// To `cluster/namespace/name`.
+        to: String,
+        #[command(flatten)]
+        how: Importing,
+    },
+    /// Restore a backup into an empty ensemble, and compare the result with the backup.
+    Restore {
+        /// The ensemble that was backed up: `cluster/namespace/name`.
+        ensemble: String,
+        /// The empty ensemble: `cluster/namespace/name`.
+        into: String,
+        /// The backup's time, as shown by `backups`. Without it, the newest.
+        #[arg(long)]
+        at: Option<String>,
+        /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+        #[arg(long, value_name = "ENTRY")]
+        substitute_acl: Vec<String>,
+        /// The reason, kept in the audit.
+        #[arg(long, default_value = "")]
+        reason: String,
+    },
+    /// Show which branches below a znode hold the most.
+    Usage {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// Its path.
+        #[arg(default_value = "/")]
+        path: String,
+    },
+}
+
+/// How znodes are imported.
+#[derive(Args, Debug)]
+pub struct Importing {
+    /// Import to this path instead of the exported one.
+    #[arg(long)]
+    pub under: Option<String>,
+    /// Replace the data of existing znodes.
+    #[arg(long)]
+    pub replace: bool,
+    /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+    #[arg(long, value_name = "ENTRY")]
+    pub substitute_acl: Vec<String>,
+    /// Show what would be done, without doing it.
+    #[arg(long)]
+    pub dry_run: bool,
+    /// The reason, kept in the audit.
+    #[arg(long, default_value = "")]
+    pub reason: String,
+}
+
+/// Which znode is changed, and why.
+#[derive(Args, Debug)]
+pub struct At {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    /// Its path.
+    pub path: String,
+    /// The reason, kept in the audit.
+    #[arg(long, default_value = "")]
+    pub reason: String,
+    /// The znode's name, if a client or an operator relies on it.
+    #[arg(long, default_value = "")]
+    pub confirm: String,
+    /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.
+    #[arg(long)]
+    pub czxid: Option<String>,
+}
+
+/// What a znode holds.
+#[derive(Args, Debug)]
+#[group(multiple = false)]
+pub struct Data {
+    /// The data as text.
+    #[arg(long)]
+    pub text: Option<String>,
+    /// A file with the data, or - for the standard input.
+    #[arg(long)]
+    pub file: Option<PathBuf>,
+    /// Null data, which some clients treat differently from empty data.
+    #[arg(long)]
+    pub null: bool,
+}

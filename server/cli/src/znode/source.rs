@@ -1,0 +1,47 @@
+//! The file, folder or standard input that `menagerie znodes import` reads.
+
+use std::{
+    fs::File,
+    io::{self, Read},
+    path::Path,
+};
+
+use menagerie_core::{import_file, import_file::Limits};
+use menagerie_i18n::Words;
+use menagerie_model::{
+    Language,
+    action::create::{Field, FieldFault},
+    znode::change::ZnodeFault,
+};
+use serde_json::Value;
+
+use super::{super::Failure, folder};
+
+const LIMITS: Limits = Limits { in_memory: 256 << 20, total: u64::MAX };
+
+type Znodes = Box<dyn Iterator<Item = Result<Value, Failure>>>;
+
+/// Returns the znodes, parents first, and warns about what is left out.
+///
+/// A file or folder is read twice, so that a mistake near its end is found before anything is written. A pipe can't be.
+pub fn read(from: &Path) -> Result<Znodes, Failure> {
+    if from.is_dir() || from.is_file() {
+        open(from, |_| {})?.try_for_each(|znode| znode.map(drop))?;
+    }
+    open(from, |skipped| eprintln!("warning: skipped {skipped}"))
+}
+
+fn open(from: &Path, skip: fn(String)) -> Result<Znodes, Failure> {
+    if from.is_dir() {
+        return Ok(Box::new(folder::read(from.to_owned(), skip)));
+    }
+    let failed = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
+    let source: Box<dyn Read> = if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(failed)?) };
+    let file = import_file::read(source, LIMITS).map_err(explain)?;
+    file.skipped.iter().for_each(|path| skip(format!("{path}: ZooKeeper keeps it for itself")));
+    Ok(Box::new(file.znodes.map(|znode| znode.map_err(explain))))
+}
+
+fn explain(fault: ZnodeFault) -> Failure {
+    Failure::Usage((Words::of(Language::English).problem.fault)(Field::Data, &FieldFault::Znode(fault)))
+}

@@ -1,0 +1,184 @@
+//! Alerts, and who is told of them. Receivers stand here and not in Postgres: only whoever runs Menagerie aims it at an address, and they are known while
+//! Postgres is not.
+
+use std::path::PathBuf;
+
+use jiff::{civil::Time, tz::TimeZone};
+use lettre::message::Mailbox;
+use menagerie_model::{Language, Timestamp, access::Scope, alert::Severity, kubernetes::selector::Selector, name::check_label};
+use secrecy::{ExposeSecret, SecretString};
+use serde::{Deserialize, Serialize};
+use url::Url;
+
+use super::{ConfigError, check::wrong, oidc};
+
+/// Both.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AlertsConfig {
+    /// Whether rules are evaluated.
+    pub enabled: bool,
+    /// Who is told.
+    pub receivers: Vec<ReceiverConfig>,
+}
+
+/// One of them.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ReceiverConfig {
+    /// As pages and the timeline call it.
+    pub name: String,
+    /// What it speaks.
+    pub kind: ReceiverKind,
+    /// Its address, which often is a secret itself.
+    pub url: Option<SecretString>,
+    /// A file that holds it.
+    pub url_file: Option<PathBuf>,
+    /// The other instances of Alertmanager. Each must hear of every alert.
+    pub more_urls: Vec<SecretString>,
+    /// The key of a webhook's signature, Alertmanager's token, or the password of SMTP.
+    pub secret: Option<SecretString>,
+    /// A file that holds it.
+    pub secret_file: Option<PathBuf>,
+    /// The sender of e-mail.
+    pub from: String,
+    /// Its recipients.
+    pub to: Vec<String>,
+    /// Of which parts of the fleet it hears; of all, without any.
+    pub ensembles: Vec<Scope>,
+    /// Of which ensembles in them.
+    pub labels: Selector,
+    /// The least that it hears of.
+    pub severity: Severity,
+    /// `en` or `zh-Hans`.
+    pub language: Option<String>,
+    /// When warnings wait.
+    pub quiet: Option<QuietConfig>,
+}
+
+/// What a receiver speaks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ReceiverKind {
+    /// Signed JSON.
+    #[default]
+    Webhook,
+    /// An incoming webhook of Slack, or of what is like it.
+    Slack,
+    /// Its API, version 2.
+    Alertmanager,
+    /// SMTP.
+    Email,
+    /// A group robot of DingTalk.
+    Dingtalk,
+    /// A custom bot of Feishu or Lark.
+    Feishu,
+    /// A group robot of WeCom.
+    Wecom,
+    /// A webhook of a workflow in Microsoft Teams.
+    Teams,
+}
+
+impl ReceiverKind {
+    /// Its word in the configuration.
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Webhook => "webhook",
+            Self::Slack => "slack",
+            Self::Alertmanager => "alertmanager",
+            Self::Email => "email",
+            Self::Dingtalk => "dingtalk",
+            Self::Feishu => "feishu",
+            Self::Wecom => "wecom",
+            Self::Teams => "teams",
+        }
+    }
+}
+
+/// Hours of each day.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct QuietConfig {
+    /// Their beginning.
+    pub from: Time,
+    /// Their end, on the next day where it is earlier.
+    pub to: Time,
+    /// By its name in the IANA database.
+    #[serde(with = "jiff::fmt::serde::tz::required")]
+    pub time_zone: TimeZone,
+}
+
+impl Default for AlertsConfig {
+    fn default() -> Self {
+        Self { enabled: true, receivers: Vec::new() }
+    }
+}
+
+impl AlertsConfig {
+    pub(super) fn check(&self) -> Result<(), ConfigError> {
+        for (i, receiver) in self.receivers.iter().enumerate() {
+            let key = |name: &str| format!("alerts.receivers[{i}].{name}");
+            if check_label(&receiver.name, 63).is_err() || self.receivers[..i].iter().any(|other| other.name == receiver.name) {
+                return Err(wrong(key("name"), "must be a name of its own, of a–z, 0–9 and `-`"));
+            }
+            oidc::one_of(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
+            receiver.read_url(&key("url"))?;
+            if !receiver.read_more_urls(&key("more_urls"))?.is_empty() && receiver.kind != ReceiverKind::Alertmanager {
+                return Err(wrong(key("more_urls"), "is only for `alertmanager`; add another receiver"));
+            }
+            if receiver.kind == ReceiverKind::Webhook || receiver.secret.is_some() {
+                oidc::one_of(&key("secret"), receiver.secret.as_ref(), receiver.secret_file.as_deref())?;
+            }
+            receiver.read_secret(&key("secret"))?;
+            if receiver.language.as_deref().is_some_and(|tag| Language::from_tag(tag).is_none()) {
+                return Err(wrong(key("language"), "must be `en` or `zh-Hans`"));
+            }
+            if receiver.ensembles.iter().any(|scope| scope.path().is_some()) {
+                return Err(wrong(key("ensembles"), "names a path, and alerts are about whole ensembles"));
+            }
+            for (name, all) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
+                if receiver.kind == ReceiverKind::Email && (all.is_empty() || all.iter().any(|one| one.parse::<Mailbox>().is_err())) {
+                    return Err(wrong(key(name), "needs an e-mail address like ops@example.com; `to` is a list of them"));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl ReceiverConfig {
+    /// Its address, as it is now. An error never repeats it.
+    pub fn read_url(&self, key: &str) -> Result<Url, ConfigError> {
+        self.parse_url(key, &oidc::read(key, self.url.as_ref(), self.url_file.as_deref())?)
+    }
+
+    /// The addresses of its other instances.
+    pub fn read_more_urls(&self, key: &str) -> Result<Vec<Url>, ConfigError> {
+        self.more_urls.iter().map(|url| self.parse_url(key, url)).collect()
+    }
+
+    fn parse_url(&self, key: &str, text: &SecretString) -> Result<Url, ConfigError> {
+        let schemes = if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
+        let url = Url::parse(text.expose_secret()).ok();
+        let url = url.filter(|url| schemes.contains(&url.scheme()) && url.has_host());
+        url.ok_or_else(|| wrong(key, format!("must be an address that begins with {}:// or {}://", schemes[0], schemes[1])))
+    }
+
+    /// Its secret, as it is now, where it has one.
+    pub fn read_secret(&self, key: &str) -> Result<Option<SecretString>, ConfigError> {
+        (self.secret.is_some() || self.secret_file.is_some())
+            .then(|| oidc::read(key, self.secret.as_ref(), self.secret_file.as_deref()))
+            .transpose()
+    }
+}
+
+impl QuietConfig {
+    /// Whether a moment is within them.
+    pub fn holds(&self, now: Timestamp) -> bool {
+        let time = self.time_zone.to_datetime(jiff::Timestamp::from_millisecond(now.ms()).unwrap_or_default()).time();
+        if self.from <= self.to { self.from <= time && time < self.to } else { self.from <= time || time < self.to }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,42 @@
+use figment::{Figment, providers::Format};
+
+use super::*;
+use crate::config::toml_format::Toml;
+
+fn read(receiver: &str) -> Result<AlertsConfig, String> {
+    let config = Figment::from(Toml::string(&format!("[[receivers]]\n{receiver}"))).extract::<AlertsConfig>();
+    let config = config.map_err(|error| ConfigError::from(error).to_string())?;
+    config.check().map(|()| config).map_err(|error| error.to_string())
+}
+
+#[test]
+fn a_receiver_that_could_tell_nobody_is_refused_by_its_key_and_without_its_address() {
+    let slack = "name = 'chat'\nkind = 'slack'\nurl = 'https://chat.example/hunter2'\n";
+    let mail = "name = 'mail'\nkind = 'email'\nurl = 'smtps://mail.example'\nfrom = 'Menagerie <m@example.com>'\n";
+    assert!(read(slack).is_ok() && read(&format!("{mail}to = ['a@example.com']")).is_ok());
+    for (receiver, key) in [
+        (slack.replace("https://", ""), "].url`"),
+        (slack.replace("slack", "webhook"), "].secret_file`"),
+        (slack.replace("'chat'", "'On call'"), "].name`"),
+        (format!("{slack}[[receivers]]\n{slack}"), "[1].name`"),
+        (format!("{slack}labels = 'team: a'"), ".labels`"),
+        (format!("{slack}language = 'de'"), ".language`"),
+        (format!("{slack}quiet = {{ from = '22:00', to = '7', time_zone = 'UTC' }}"), ".quiet.to`"),
+        (format!("{slack}quiet = {{ from = '22:00', to = '07:00', time_zone = 'Berlin' }}"), ".quiet.time_zone`"),
+        (mail.into(), "].to`"),
+    ] {
+        let said = read(&receiver).unwrap_err();
+        assert!(said.contains(key) && !said.contains("hunter2"), "{key}: {said}");
+    }
+}
+
+#[test]
+fn quiet_hours_go_over_midnight_and_follow_summer_time() {
+    let config =
+        read("name = 'a'\nkind = 'slack'\nurl = 'https://a'\nquiet = { from = '22:00', to = '07:00', time_zone = 'Europe/Berlin' }");
+    let quiet = config.unwrap().receivers.remove(0).quiet.unwrap();
+    let holds = |at: &str| quiet.holds(Timestamp::from_ms(at.parse::<jiff::Timestamp>().unwrap().as_millisecond()));
+    let moments =
+        ["2026-12-25T20:59Z", "2026-12-25T21:00Z", "2026-12-26T05:59Z", "2026-12-26T06:00Z", "2026-07-01T20:00Z", "2026-07-01T05:00Z"];
+    assert_eq!(moments.map(holds), [false, true, true, false, true, false]);
+}

@@ -1,0 +1,181 @@
+//! Keys from the environment: `MENAGERIE_PROBE__TIMEOUT_MS`, and `MENAGERIE_CLUSTERS__0__NAME` for one of a list. What is typed there is text; where a key wants
+//! something else it is read as TOML would, so that a password of digits stays a password.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    env,
+};
+
+use figment::{
+    Error, Figment, Metadata, Profile, Provider,
+    error::Kind,
+    value::{Dict, Map, Value},
+};
+use serde::de::DeserializeOwned;
+
+const PREFIX: &str = "MENAGERIE_";
+/// A list grows by one at a time, so this is more than anybody has.
+const LONGEST_LIST: usize = 1_000;
+
+/// The variables that are keys, by their path.
+#[derive(Clone, Debug)]
+pub(super) struct Environment {
+    typed: BTreeMap<Vec<String>, String>,
+    /// What lists hold that a file began.
+    file: Dict,
+    /// Keys that want something else than text.
+    values: BTreeSet<Vec<String>>,
+}
+
+impl Environment {
+    /// Those whose first part is a key: other programs' variables share the prefix (the cache of the build, the tests' cluster).
+    pub fn read(is_key: impl Fn(&str) -> bool) -> Self {
+        let variables = env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
+        Self::of(variables, is_key)
+    }
+
+    pub fn of(variables: impl Iterator<Item = (String, String)>, is_key: impl Fn(&str) -> bool) -> Self {
+        let path = |name: &str| -> Option<Vec<String>> {
+            let rest = name.get(..PREFIX.len()).filter(|start| start.eq_ignore_ascii_case(PREFIX)).map(|start| &name[start.len()..])?;
+            Some(rest.to_ascii_lowercase().split("__").map(str::to_owned).collect())
+        };
+        let typed = variables.filter_map(|(name, text)| Some((path(&name).filter(|path| is_key(&path[0]))?, text))).collect();
+        Self { typed, file: Dict::new(), values: BTreeSet::new() }
+    }
+
+    /// What the file and then the environment say. `last` is put above both.
+    pub fn extract<T: DeserializeOwned>(mut self, file: Figment, last: impl Fn(Figment) -> Figment) -> Result<T, Box<Error>> {
+        self.file = file.extract()?;
+        loop {
+            let error = match last(file.clone().merge(&self)).extract() {
+                Ok(config) => return Ok(config),
+                Err(error) => error,
+            };
+            let wants_other = matches!(error.kind, Kind::InvalidType(..)) && self.typed.contains_key(&error.path);
+            if !wants_other || !self.values.insert(error.path.clone()) {
+                return Err(Box::new(error));
+            }
+        }
+    }
+
+    fn value(&self, path: &[String], text: &str) -> Value {
+        // Never fails: what is nothing else is a string.
+        match text.parse() {
+            Ok(value @ Value::String(..)) => value,
+            Ok(value) if self.values.contains(path) => value,
+            _ => text.into(),
+        }
+    }
+}
+
+impl Provider for &Environment {
+    fn metadata(&self) -> Metadata {
+        Metadata::named("the environment")
+    }
+
+    fn data(&self) -> Result<Map<Profile, Dict>, Error> {
+        let mut all = Dict::new();
+        for (path, text) in &self.typed {
+            let [first, rest @ ..] = path.as_slice() else { continue };
+            // A list replaces the whole one of the file, so it begins as that.
+            let of_file = || self.file.get(first).filter(|value| matches!(value, Value::Array(..))).cloned();
+            let place = all.entry(first.clone()).or_insert_with(|| of_file().unwrap_or_else(|| Dict::new().into()));
+            put(place, rest, self.value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
+        }
+        Ok(Profile::Default.collect(all))
+    }
+}
+
+/// Puts a value where its path leads; what is on the way is made.
+fn put(place: &mut Value, path: &[String], value: Value) -> Result<(), String> {
+    let [next, rest @ ..] = path else {
+        *place = value;
+        return Ok(());
+    };
+    let number = next.parse::<usize>().ok();
+    if let (Some(_), Value::Dict(tag, dict)) = (number, &*place)
+        && dict.is_empty()
+    {
+        *place = Value::Array(*tag, Vec::new());
+    }
+    match (place, number) {
+        (Value::Array(_, list), Some(number)) if number <= list.len() && number < LONGEST_LIST => {
+            if number == list.len() {
+                list.push(Dict::new().into());
+            }
+            put(&mut list[number], rest, value)
+        }
+        (Value::Array(_, list), _) => Err(format!("`{next}` is no place in a list of {}", list.len())),
+        (Value::Dict(_, dict), _) => put(dict.entry(next.clone()).or_insert_with(|| Dict::new().into()), rest, value),
+        _ => Err(format!("`{next}` stands below a value")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use figment::providers::Format;
+    use serde::Deserialize;
+
+    use super::*;
+    use crate::config::toml_format::Toml;
+
+    #[derive(Debug, Deserialize, PartialEq)]
+    #[serde(deny_unknown_fields)]
+    struct Example {
+        #[serde(default)]
+        password: String,
+        #[serde(default)]
+        probe: Probe,
+        #[serde(default)]
+        clusters: Vec<Cluster>,
+    }
+
+    #[derive(Debug, Default, Deserialize, PartialEq)]
+    #[serde(default)]
+    struct Probe {
+        timeout_ms: u64,
+        often: bool,
+    }
+
+    #[derive(Debug, Deserialize, PartialEq)]
+    struct Cluster {
+        name: String,
+        context: Option<String>,
+    }
+
+    fn load(toml: &str, variables: &[(&str, &str)]) -> Result<Example, Box<Error>> {
+        let owned = variables.iter().map(|(name, value)| (format!("MENAGERIE_{name}"), (*value).to_owned()));
+        let environment = Environment::of(owned, |key| ["password", "probe", "clusters"].contains(&key));
+        environment.extract(Figment::new().merge(Toml::string(toml)), |all| all)
+    }
+
+    #[test]
+    fn text_stays_text_and_numbers_become_numbers() {
+        for password in ["12345678", "0123", "true", "[x", "a,b", "1.50"] {
+            let example = load("", &[("PASSWORD", password), ("PROBE__TIMEOUT_MS", "5000"), ("PROBE__OFTEN", "true")]).unwrap();
+            assert_eq!((example.password.as_str(), example.probe), (password, Probe { timeout_ms: 5_000, often: true }));
+        }
+        assert_eq!(load("", &[("PASSWORD", "\"12\"")]).unwrap().password, "12", "quotes around a text are none of it");
+    }
+
+    #[test]
+    fn one_of_a_list_is_set_or_added() {
+        let file = "[[clusters]]\nname = 'a'\ncontext = 'x'\n";
+        let example = load(file, &[("CLUSTERS__0__CONTEXT", "7"), ("CLUSTERS__1__NAME", "b")]).unwrap();
+        let cluster = |name: &str, context: Option<&str>| Cluster { name: name.into(), context: context.map(str::to_owned) };
+        assert_eq!(example.clusters, [cluster("a", Some("7")), cluster("b", None)]);
+        assert_eq!(load("", &[("CLUSTERS__0__NAME", "c")]).unwrap().clusters, [cluster("c", None)]);
+        assert_eq!(load(file, &[("CLUSTERS", "[{name=\"d\"}]")]).unwrap().clusters, [cluster("d", None)], "a whole list, as TOML");
+    }
+
+    #[test]
+    fn what_is_wrong_names_its_key() {
+        let said = |variables: &[(&str, &str)]| {
+            let error = load("", variables).unwrap_err();
+            (error.path.join("."), error.to_string())
+        };
+        assert_eq!(said(&[("PROBE__TIMEOUT_MS", "soon")]).0, "probe.timeout_ms");
+        assert!(said(&[("CLUSTERS__5__NAME", "x")]).1.contains("`5`"));
+        assert!(said(&[("PROBE__TIMEOUT", "1"), ("CLUSTERS__0", "x")]).1.contains("clusters"));
+    }
+}

@@ -1,0 +1,140 @@
+//! Reading the configuration: a file, then the environment, then flags. The last that names a key decides.
+
+use std::{
+    net::SocketAddr,
+    path::{Path, PathBuf},
+};
+
+use figment::{
+    Figment,
+    providers::{Format, Serialized},
+};
+use secrecy::SecretString;
+
+use super::{
+    ClusterConfig, Config, ConfigError, FirstAdminConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig,
+    environment::Environment, toml_format::Toml,
+};
+
+impl ClusterConfig {
+    /// One context of a kubeconfig, and nothing else said.
+    pub fn of_context(name: String, kubeconfig: PathBuf, context: String) -> Self {
+        Self {
+            name,
+            kubeconfig: Some(kubeconfig),
+            context: Some(context),
+            namespace: None,
+            route: super::Route::default(),
+            opensaola_namespace: super::defaults::opensaola_namespace(),
+        }
+    }
+}
+
+/// The keys of the first level.
+const KEYS: [&str; 21] = [
+    "listen",
+    "metrics_listen",
+    "public_url",
+    "database_url",
+    "site_root",
+    "clusters",
+    "first_admin",
+    "oidc",
+    "session",
+    "probe",
+    "operation",
+    "versions",
+    "limits",
+    "encryption_key_file",
+    "encryption_key",
+    "znodes",
+    "backup",
+    "history",
+    "alerts",
+    "prometheus",
+    "log",
+];
+
+impl Config {
+    /// Reads the file, then the environment, then the flags, and checks the whole.
+    pub fn load(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
+        let config = Self::read(file, listen)?;
+        config.check()?;
+        Ok(config)
+    }
+
+    /// The same for what needs nothing but the database: no cluster has to be named.
+    pub fn load_for_database(file: Option<&Path>) -> Result<Self, ConfigError> {
+        let config = Self::read(file, None)?;
+        config.check_database()?;
+        Ok(config)
+    }
+
+    /// For a person's own machine: plain HTTP, a calm log, and an administrator who signs in by a link.
+    pub fn for_one_person(listen: SocketAddr, database_url: SecretString, clusters: Vec<ClusterConfig>) -> Self {
+        let password = rand::random::<[u64; 4]>().map(|part| part.to_string()).concat();
+        Self {
+            listen,
+            public_url: None,
+            metrics_listen: None,
+            database_url,
+            site_root: None,
+            clusters,
+            first_admin: Some(FirstAdminConfig { name: "me".into(), password_file: None, password: Some(password.into()) }),
+            oidc: None,
+            session: SessionConfig { secure_cookie: false, ..SessionConfig::default() },
+            probe: ProbeConfig::default(),
+            operation: OperationConfig::default(),
+            versions: super::defaults::versions(),
+            limits: LimitsConfig::default(),
+            encryption_key_file: None,
+            encryption_key: None,
+            znodes: super::ZnodesConfig::default(),
+            backup: super::BackupConfig::default(),
+            history: super::HistoryConfig::default(),
+            alerts: super::AlertsConfig::default(),
+            prometheus: Vec::new(),
+            log: LogConfig {
+                format: LogFormat::Text,
+                filter: "warn,server::cluster::feed=error,kube_runtime=error,kube_client=off".into(),
+            },
+        }
+    }
+
+    fn read(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
+        let of_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file_exact(file)));
+        let flags = |all: Figment| listen.map_or_else(|| all.clone(), |listen| all.clone().merge(Serialized::default("listen", listen)));
+        Environment::read(|first| KEYS.contains(&first)).extract(of_file, flags).map_err(|error| ConfigError::from(*error))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The table of keys, as `(key, default)`.
+    fn manual() -> Vec<(&'static str, &'static str)> {
+        let rows = include_str!("../../../../docs/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
+        rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
+    }
+
+    #[test]
+    fn the_manual_has_every_key_and_its_default() {
+        let rows = manual();
+        assert!(KEYS.iter().all(|key| rows.iter().any(|(row, _)| row.split('.').next() == Some(key))), "{rows:?}");
+        let oidc = [("oidc.issuer", "https://a"), ("oidc.client_id", "a"), ("oidc.client_secret", "a")];
+        let typed = [&[("database_url", "postgres:///m"), ("clusters.0.name", "a")][..], &oidc].concat();
+        let load = |pairs: &[(&str, &str)]| -> Config {
+            let variables = pairs.iter().map(|(key, value)| (format!("MENAGERIE_{}", key.replace('.', "__")), (*value).to_owned()));
+            Environment::of(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |all| all).unwrap()
+        };
+        let said: Vec<_> =
+            rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(typed.clone()).collect();
+        let (mut written, mut plain) = (load(&said), load(&typed));
+        assert!(said.len() > 25, "{said:?}");
+        // The manual shows the first of them.
+        plain.versions.truncate(1);
+        written.versions.truncate(1);
+        assert_eq!(format!("{written:?}"), format!("{plain:?}"));
+    }
+}

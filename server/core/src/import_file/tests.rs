@@ -1,0 +1,128 @@
+use std::io::Write;
+
+use flate2::{Compression, write::GzEncoder};
+use proptest::{prelude::*, test_runner::RngSeed};
+use serde_json::json;
+
+use super::*;
+
+const LIMITS: Limits = Limits { in_memory: 100_000, total: 1_000_000 };
+
+fn znodes(bytes: &[u8]) -> Result<Vec<Value>> {
+    read(bytes, LIMITS)?.znodes.collect()
+}
+
+fn sample(name: &str) -> Result<Vec<Value>> {
+    znodes(&std::fs::read(format!("{}/../tests/samples/import/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap())
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut packed = GzEncoder::new(Vec::new(), Compression::fast());
+    packed.write_all(bytes).unwrap();
+    packed.finish().unwrap()
+}
+
+#[test]
+fn exports_of_other_tools_are_read() {
+    let znode = |path, base64| json!({ "path": path, "base64": base64, "acl": ["world:anyone:cdrwa"] });
+    let shop = [znode("/shop", ""), znode("/shop/currency", "RVVS"), znode("/shop/retries", "Mw==")];
+    assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
+    let mut navigated = sample("zoonavigator-export.gz").unwrap();
+    for znode in &mut navigated {
+        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znode::Acl>().unwrap().to_string().into();
+    }
+    assert_eq!(navigated, shop);
+    let zkui = json!([
+        { "path": "/shop", "keepData": true },
+        { "path": "/shop/currency", "text": "EUR" },
+        { "path": "/shop/db", "keepData": true },
+        { "path": "/shop/db/url", "text": "jdbc:postgresql://db.example/shop?ssl=true" },
+    ]);
+    assert_eq!(json!(sample("zkui-export.txt").unwrap()), zkui);
+    for own in ["backup.jsonl.gz", "export-utf16.jsonl", "export-array.json"] {
+        assert!(sample(own).unwrap().len() >= 4, "{own}");
+    }
+}
+
+#[test]
+fn other_files_are_refused_with_their_kind() {
+    for (name, fault) in [
+        ("zkcli-script.txt", FileFault::ZkCliScript),
+        ("snapshot.a", FileFault::ServerData),
+        ("export-empty.jsonl", FileFault::Empty),
+        ("solr-conf/solrconfig.xml", FileFault::Xml),
+    ] {
+        assert_eq!(sample(name), Err(ZnodeFault::File(fault)), "{name}");
+    }
+    assert_eq!(znodes(b"[]"), Err(ZnodeFault::File(FileFault::Empty)));
+    assert_eq!(znodes(b"PK\x03\x04"), Err(ZnodeFault::File(FileFault::Archive)));
+    let whole = gzip(b"{\"path\":\"/a\"}\n");
+    assert_eq!(znodes(&whole[..whole.len() - 4]), Err(ZnodeFault::File(FileFault::Damaged)));
+}
+
+#[test]
+fn errors_name_the_line_of_the_file() {
+    let line = |number, fault| Err(at_line(number, ZnodeFault::File(fault)));
+    assert_eq!(
+        znodes(b"# note\r\n{\"path\":\"/a\"}\r\n\r\n{\"path\":\"/b\",\"data\":1}"),
+        line(4, FileFault::UnknownKey { key: "data".into() })
+    );
+    assert_eq!(znodes(b"{\"path\":\"/a\",\"text\":3}"), line(1, FileFault::WrongValue { key: "text".into() }));
+    assert_eq!(znodes(b"/a=b=1\n/a=c=caf\xe9"), line(2, FileFault::Encoding));
+    assert_eq!(znodes(b"/a=b=1\n-/a=c"), line(2, FileFault::Deletion));
+    assert_eq!(znodes(b"/a=b=1\n/a=b=2"), line(2, FileFault::Duplicate { path: "/a/b".into() }));
+    assert!(matches!(znodes(b"```json\n\n[\n{\"path\" 1}]"), Err(ZnodeFault::Json { line: 4, .. })));
+}
+
+#[test]
+fn limits_count_unpacked_bytes() {
+    assert_eq!(znodes(&gzip(&b"\n".repeat(2_000_000))), Err(too_large(LIMITS.total)));
+    assert_eq!(znodes(&gzip(&b"x".repeat(2_000_000))), Err(at_line(1, too_large(100_000))));
+    assert_eq!(znodes(&b"/a=b=1\n".repeat(20_000)), Err(too_large(100_000)));
+}
+
+#[test]
+fn zookeepers_own_znodes_are_reported_as_skipped() {
+    let file = read(&br#"{"/zookeeper": {}, "/zookeeper/quota": {}, "/zookeepers": {}}"#[..], LIMITS).unwrap();
+    assert_eq!(file.skipped, ["/zookeeper", "/zookeeper/quota"]);
+    assert_eq!(file.znodes.count(), 1);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(36), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_way_of_saving_gives_the_same_znodes(
+        texts in prop::collection::vec(any::<String>(), 1..5),
+        layout in 0..3,
+        line_end in prop::sample::select(&["\n", "\r\n", "\r"][..]),
+        mark in prop::sample::select(&["", "\u{feff}"][..]),
+        encoding in 0..3,
+        is_packed: bool,
+    ) {
+        let expected: Vec<Value> = texts.iter().enumerate().map(|(i, text)| json!({ "path": format!("/{i} "), "text": text })).collect();
+        let text = match layout {
+            0 => expected.iter().map(|znode| format!("{znode}\n")).collect(),
+            1 => expected.iter().map(|znode| format!("{znode:#}\n")).collect(),
+            _ => format!("{:#}", json!(expected)),
+        };
+        let text = format!("{mark}{}", text.replace('\n', line_end));
+        let bytes: Vec<u8> = match encoding {
+            0 => text.into_bytes(),
+            1 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            _ => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        };
+        prop_assert_eq!(znodes(&if is_packed { gzip(&bytes) } else { bytes }), Ok(expected));
+    }
+}
+
+#[test]
+fn many_tiny_objects_are_refused_before_they_are_parsed() {
+    let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
+    for separator in [",", ",\n"] {
+        let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
+        assert_eq!(read(objects.as_bytes(), limits).err(), Some(ZnodeFault::File(FileFault::TooManyValues)));
+    }
+    let braces = json!([{ "path": "/a", "text": "{\",".repeat(400_000) }]).to_string();
+    assert_eq!(read(braces.as_bytes(), limits).unwrap().znodes.count(), 1);
+}

@@ -1,0 +1,268 @@
+//! Reading tokens: whose signature, for whom, until when. A provider changes its keys now and then, so an unknown one is asked for once more.
+
+use std::{collections::HashMap, str::FromStr as _};
+
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use chrono::{DateTime, Utc};
+use openidconnect::{
+    AdditionalClaims, ClaimsVerificationError, ClientId, LogoutRequest, Nonce, OAuth2TokenResponse as _, PostLogoutRedirectUrl,
+    ProviderMetadataWithLogout, RefreshToken, SubjectIdentifier, TokenResponse as _, UserInfoClaims,
+    core::{CoreGenderClaim, CoreIdToken, CoreTokenResponse},
+};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use tracing::warn;
+
+use super::{Arrived, Client, Company, Fault, Kept, claims};
+
+/// So far the provider's clock may be away from ours.
+const LEEWAY_MS: i64 = 60_000;
+
+/// What a provider says of somebody beside the standard's claims.
+#[derive(Debug, Serialize, Deserialize)]
+struct Others {
+    #[serde(flatten)]
+    claims: HashMap<String, Value>,
+}
+
+impl AdditionalClaims for Others {}
+
+impl Company {
+    /// Who came, by the answer to their code.
+    pub(super) async fn read(&self, answer: &CoreTokenResponse, nonce: Option<&str>) -> Result<Arrived, Fault> {
+        let token = answer
+            .id_token()
+            .ok_or_else(|| Fault::Unreadable("the provider sends no ID token: is `openid` a scope of the client?".into()))?;
+        let client = self.client(&*self.known().await?)?;
+        let subject = match self.verified(&client, token, nonce) {
+            Err(ClaimsVerificationError::SignatureVerification(_)) => {
+                let client = self.client(&*self.discover().await?)?;
+                self.verified(&client, token, nonce)
+            }
+            verified => verified,
+        };
+        let subject = self.told(subject)?;
+        let mut claims = written(token);
+        let lacks_groups = claims::claim(&claims, &self.config.groups_claim).is_none();
+        if lacks_groups && claims.get("_claim_names").is_some_and(|names| names.get(&self.config.groups_claim).is_some()) {
+            let cause = format!(
+                "{} has too many groups for a token, and so has none here. Use application roles: groups_claim = \"roles\"",
+                claims::name(&claims, &self.config)
+            );
+            warn!("{cause}");
+            drop(self.told::<()>(Err(Fault::Unreadable(cause))));
+        } else if lacks_groups || claims::claim(&claims, &self.config.name_claim).is_none() {
+            // Many providers keep a token small and tell the rest when they are asked.
+            match self.asked(&client, answer, &subject).await {
+                Ok(more) => claims = more.into_iter().chain(claims).collect(),
+                // A renewal must not take the groups away for this.
+                Err(fault) if lacks_groups && nonce.is_none() => return Err(self.without_user_info(&fault, answer, token.to_string())),
+                Err(fault) => warn!("could not ask the company's sign-in for user info: {fault}"),
+            }
+        }
+        Ok(self.arrived(&subject, claims, answer, token.to_string()))
+    }
+
+    fn without_user_info(&self, fault: &Fault, answer: &CoreTokenResponse, id_token: String) -> Fault {
+        let refresh = answer.refresh_token().map(|token| token.secret().clone());
+        Fault::NoUserInfo { kept: self.seal.close(&Kept { refresh, id_token }), cause: fault.to_string() }
+    }
+
+    /// Somebody by what is claimed of them, with what their session needs later.
+    fn arrived(&self, subject: &SubjectIdentifier, claims: Map<String, Value>, answer: &CoreTokenResponse, id_token: String) -> Arrived {
+        let refresh = answer.refresh_token().map(|token| token.secret().clone());
+        Arrived {
+            issuer: self.config.issuer.clone(),
+            subject: subject.to_string(),
+            name: claims::name(&claims, &self.config),
+            groups: claims::groups(&claims, &self.config),
+            claims,
+            renews: refresh.is_some(),
+            kept: self.seal.close(&Kept { refresh, id_token }),
+        }
+    }
+
+    /// The same by the answer to a renewal, in which a provider may leave out what has not changed.
+    pub(super) async fn read_again(&self, answer: &CoreTokenResponse, id_token: String, refresh: RefreshToken) -> Result<Arrived, Fault> {
+        let mut answer = answer.clone();
+        if answer.refresh_token().is_none() {
+            answer.set_refresh_token(Some(refresh));
+        }
+        if answer.id_token().is_some() {
+            return self.read(&answer, None).await;
+        }
+        let known = CoreIdToken::from_str(&id_token).map_err(Fault::unreadable)?;
+        let mut claims = written(&known);
+        let subject = SubjectIdentifier::new(claims.get("sub").and_then(Value::as_str).unwrap_or_default().to_owned());
+        let client = self.client(&*self.known().await?)?;
+        claims.extend(
+            self.asked(&client, &answer, &subject).await.map_err(|fault| self.without_user_info(&fault, &answer, id_token.clone()))?,
+        );
+        Ok(self.arrived(&subject, claims, &answer, id_token))
+    }
+
+    /// Whose token it is, if it is good.
+    fn verified(&self, client: &Client, token: &CoreIdToken, nonce: Option<&str>) -> Result<SubjectIdentifier, ClaimsVerificationError> {
+        let now = DateTime::<Utc>::from_timestamp_millis(self.clock.now().ms() - LEEWAY_MS).unwrap_or_default();
+        // Zitadel adds its project to the audience.
+        let is_issued_to_us = written(token).get("azp").is_some_and(|party| *party == *self.config.client_id);
+        let verifier = client.id_token_verifier().set_time_fn(move || now).set_other_audience_verifier_fn(move |_| is_issued_to_us);
+        let is_asked = |brought: Option<&Nonce>| match nonce {
+            Some(nonce) if brought.is_none_or(|brought| brought.secret() != nonce) => Err("it answers another request".to_owned()),
+            _ => Ok(()),
+        };
+        Ok(token.claims(&verifier, is_asked)?.subject().clone())
+    }
+
+    /// What the provider says when it is asked about somebody; nothing where it cannot be asked.
+    async fn asked(&self, client: &Client, answer: &CoreTokenResponse, subject: &SubjectIdentifier) -> Result<Map<String, Value>, Fault> {
+        let Ok(asked) = client.user_info(answer.access_token().clone(), Some(subject.clone())) else { return Ok(Map::new()) };
+        let told: Result<UserInfoClaims<Others, CoreGenderClaim>, _> = asked.request_async(&self.wire).await;
+        serde_json::to_value(told.map_err(Fault::unreadable)?).and_then(serde_json::from_value).map_err(Fault::unreadable)
+    }
+}
+
+/// All claims of a token, as they are written in it.
+fn written(token: &CoreIdToken) -> Map<String, Value> {
+    let text = token.to_string();
+    let claims = text.split('.').nth(1).and_then(|claims| URL_SAFE_NO_PAD.decode(claims).ok());
+    claims.and_then(|claims| serde_json::from_slice(&claims).ok()).unwrap_or_default()
+}
+
+/// Where a browser ends the session that a token stands for, and comes back from.
+pub(super) fn end_of_session(provider: &ProviderMetadataWithLogout, client: &str, id_token: &str, back: &str) -> Option<String> {
+    let end = provider.additional_metadata().end_session_endpoint.clone()?;
+    let back = PostLogoutRedirectUrl::new(back.to_owned()).ok()?;
+    let asked = LogoutRequest::from(end).set_client_id(ClientId::new(client.to_owned())).set_post_logout_redirect_uri(back);
+    let asked = match CoreIdToken::from_str(id_token) {
+        Ok(hint) => asked.set_id_token_hint(&hint),
+        Err(_) => asked,
+    };
+    Some(asked.http_get_url().into())
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_core::{clock::Clock, config::Config};
+    use openidconnect::{
+        Audience, AuthUrl, EmptyAdditionalClaims, IssuerUrl, JsonWebKeyId, JsonWebKeySet, JsonWebKeySetUrl, LogoutProviderMetadata,
+        PrivateSigningKey as _, ResponseTypes, StandardClaims,
+        core::{CoreEdDsaPrivateSigningKey, CoreIdTokenClaims, CoreJwsSigningAlgorithm, CoreResponseType, CoreSubjectIdentifierType},
+    };
+
+    use super::*;
+
+    const ISSUER: &str = "https://login.example";
+    /// Signs nothing but what is made here.
+    const KEY: &str =
+        "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIEgbxVrL4if0ctrTjLr6QBayeEEux95D1Rxq4lop+qLL\n-----END PRIVATE KEY-----\n";
+
+    fn company() -> (Company, Client) {
+        let config = "database_url = 'postgres:///m'\npublic_url = 'https://m.example'\n[[clusters]]\nname = 'a'\n[oidc]\nissuer = 'https://login.example'\n\
+                      client_id = 'menagerie'\nclient_secret = 'x'\n";
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), config).unwrap();
+        let company = Company::of(&Config::load(Some(file.path()), None).unwrap(), Clock).unwrap().unwrap();
+        let address = |path: &str| format!("{ISSUER}{path}");
+        let provider = ProviderMetadataWithLogout::new(
+            IssuerUrl::new(ISSUER.into()).unwrap(),
+            AuthUrl::new(address("/auth")).unwrap(),
+            JsonWebKeySetUrl::new(address("/keys")).unwrap(),
+            vec![ResponseTypes::new(vec![CoreResponseType::Code])],
+            vec![CoreSubjectIdentifierType::Public],
+            vec![CoreJwsSigningAlgorithm::EdDsa],
+            LogoutProviderMetadata { end_session_endpoint: None, additional_metadata: Default::default() },
+        );
+        let provider = provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]));
+        let client = company.client(&provider).unwrap();
+        *company.known.lock().unwrap() = Some(provider.into());
+        (company, client)
+    }
+
+    fn key(id: &str) -> CoreEdDsaPrivateSigningKey {
+        CoreEdDsaPrivateSigningKey::from_ed25519_pem(KEY, Some(JsonWebKeyId::new(id.into()))).unwrap()
+    }
+
+    /// A token that ended so many seconds ago.
+    fn token(ended_s: i64, audience: &str, signed_by: &str) -> CoreIdToken {
+        let end = DateTime::from_timestamp(Clock.now().ms() / 1_000 - ended_s, 0).unwrap();
+        let person = StandardClaims::new(SubjectIdentifier::new("mei".into()));
+        let issuer = IssuerUrl::new(ISSUER.into()).unwrap();
+        let claims = CoreIdTokenClaims::new(issuer, vec![Audience::new(audience.into())], end, end, person, EmptyAdditionalClaims {});
+        let claims = claims.set_nonce(Some(Nonce::new("asked".into())));
+        CoreIdToken::new(claims, &key(signed_by), CoreJwsSigningAlgorithm::EdDsa, None, None).unwrap()
+    }
+
+    /// Signs a valid token for Mei, with these further claims.
+    fn sign(mut claims: Value) -> CoreIdToken {
+        let now_s = Clock.now().ms() / 1_000;
+        for (name, claim) in [("iss", ISSUER.into()), ("sub", "mei".into()), ("iat", now_s.into()), ("exp", Value::from(now_s + 60))] {
+            claims[name] = claim;
+        }
+        let signed = [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()].map(|part| URL_SAFE_NO_PAD.encode(part)).join(".");
+        let signature = key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
+        CoreIdToken::from_str(&format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))).unwrap()
+    }
+
+    #[tokio::test]
+    async fn entra_group_overage_signs_in_without_groups_and_is_reported() {
+        let (company, _) = company();
+        let read = async |claims| {
+            let response = serde_json::json!({ "access_token": "a", "token_type": "Bearer", "id_token": sign(claims).to_string() });
+            company.read(&serde_json::from_value(response).unwrap(), None).await.unwrap()
+        };
+        assert_eq!(read(serde_json::json!({ "aud": "menagerie", "groups": ["ops"] })).await.groups, ["ops"]);
+        assert_eq!(company.trouble(), None);
+
+        let person = read(serde_json::json!({ "aud": "menagerie", "name": "Mei Lin", "_claim_names": { "groups": "src1" } })).await;
+        assert!(person.groups.is_empty());
+        let report = company.trouble().unwrap();
+        assert!(report.starts_with("Mei Lin has too many groups") && report.contains(r#"groups_claim = "roles""#), "{report}");
+    }
+
+    #[test]
+    fn default_scopes_ask_for_offline_access_except_from_keycloak() {
+        let (company, _) = company();
+        let provider = company.known.lock().unwrap().clone().unwrap();
+        for (path, expected) in [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)] {
+            let provider = (*provider).clone().set_authorization_endpoint(AuthUrl::new(format!("{ISSUER}{path}")).unwrap());
+            assert_eq!(company.scopes(&provider).iter().any(|scope| scope.as_str() == "offline_access"), expected, "{path}");
+        }
+    }
+
+    #[test]
+    fn tokens_of_auth0_zitadel_and_cognito_are_accepted() {
+        let (company, client) = company();
+        let is_accepted = |claims| company.verified(&client, &sign(claims), None).is_ok();
+        assert!(is_accepted(serde_json::json!({ "aud": "menagerie", "updated_at": "2026-01-02T03:04:05.678Z", "email_verified": "true" })));
+        assert!(is_accepted(serde_json::json!({ "aud": ["menagerie", "project"], "azp": "menagerie" })));
+        assert!(!is_accepted(serde_json::json!({ "aud": ["menagerie", "other"], "azp": "other" })));
+    }
+
+    #[test]
+    fn stored_tokens_of_the_released_format_decrypt() {
+        let (company, _) = company();
+        let tokens: Kept = company.seal.open("AAECAwQFBgcICQoLHUqyR2YYSmGbENasuFKwRApLpLbSKKVHxk2SeAQ7-K9rLbGDV8LUv1SFyqu-9Q").unwrap();
+        assert_eq!((tokens.refresh.as_deref(), tokens.id_token.as_str()), (Some("r"), "i"));
+    }
+
+    #[tokio::test]
+    async fn sign_out_cookie_is_small_for_any_token() {
+        let (company, _) = company();
+        for bytes in [100, 1_800, 20_000] {
+            let kept = company.seal.close(&Kept { refresh: None, id_token: "a".repeat(bytes) });
+            assert!(company.sign_out(&kept).await.unwrap().len() < 2_600);
+        }
+    }
+
+    #[test]
+    fn clocks_may_differ_by_a_minute_and_nothing_else_may() {
+        let (company, client) = company();
+        let says = |token: &CoreIdToken, nonce| company.verified(&client, token, Some(nonce)).map(|subject| subject.to_string());
+        assert_eq!(says(&token(30, "menagerie", "now"), "asked").unwrap(), "mei", "their clock is behind ours");
+        assert!(matches!(says(&token(90, "menagerie", "now"), "asked"), Err(ClaimsVerificationError::Expired(_))));
+        assert!(matches!(says(&token(-60, "menagerie", "now"), "another"), Err(ClaimsVerificationError::InvalidNonce(_))));
+        assert!(matches!(says(&token(-60, "somebody", "now"), "asked"), Err(ClaimsVerificationError::InvalidAudience(_))));
+        assert!(matches!(says(&token(-60, "menagerie", "next"), "asked"), Err(ClaimsVerificationError::SignatureVerification(_))));
+    }
+}

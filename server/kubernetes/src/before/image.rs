@@ -1,0 +1,57 @@
+//! Whether a node that could take a pod has its images: by the pods that run there, and by what the node itself says. A node tells fifty images at most,
+//! so that what it does not tell is only missing where it tells fewer.
+
+use k8s_openapi::api::core::v1::{Node as Whole, PodSpec};
+use kube::{Api, api::ListParams};
+use menagerie_model::kubernetes::{image::canonical, node::Node};
+
+use super::answer;
+use crate::{Cluster, pod::Pod, write::within};
+
+/// So many images a kubelet tells.
+const TOLD: usize = 50;
+/// Of more nodes than these one will have it, or it does not matter which.
+const ASKED: usize = 5;
+
+impl Cluster {
+    /// The first image that has to come from its registry, and whether that is because the template says so; nothing where a node is known to have all of
+    /// them, or where it is not known.
+    pub(super) async fn to_pull(&self, pod: &PodSpec, takers: &[&Node]) -> Option<(String, bool)> {
+        let containers = || pod.containers.iter().chain(pod.init_containers.iter().flatten());
+        let always = containers().find(|container| container.image_pull_policy.as_deref() == Some("Always"));
+        if let Some(image) = always.and_then(|container| container.image.clone()) {
+            return Some((image, true));
+        }
+        let images: Vec<&String> = containers().filter_map(|container| container.image.as_ref()).collect();
+        let pods = self.objects.pods.all();
+        let runs = |node: &Node, image: &str| pods.iter().any(|pod| pod.spec.node_name.as_ref() == Some(&node.name) && has_run(pod, image));
+        let unseen = |node: &&Node| images.iter().copied().find(|image| !runs(node, image));
+        if takers.is_empty() || takers.len() > ASKED || takers.iter().any(|node| unseen(node).is_none()) {
+            return None;
+        }
+        let mut missing = None;
+        for node in takers {
+            let (names, is_all) = self.images_on(&node.name).await?;
+            let lacks = images.iter().copied().find(|image| !runs(node, image) && !names.contains(&canonical(image)));
+            // One node that has them, or may have them, is enough.
+            missing = Some(lacks.filter(|_| is_all)?.clone());
+        }
+        missing.map(|image| (image, false))
+    }
+
+    /// The names of a node's images, and whether these are all. The role gives `list` and not `get`.
+    async fn images_on(&self, node: &str) -> Option<(Vec<String>, bool)> {
+        let nodes: Api<Whole> = Api::all(self.client.clone());
+        let one = ListParams::default().fields(&format!("metadata.name={node}"));
+        let found = answer(within(format!("Node {node}"), nodes.list(&one)).await)?.items.pop()?;
+        let images = found.status?.images?;
+        let is_all = images.len() < TOLD;
+        Some((images.into_iter().flat_map(|image| image.names.unwrap_or_default()).collect(), is_all))
+    }
+}
+
+/// A container that is ready has its image on the node.
+fn has_run(pod: &Pod, image: &str) -> bool {
+    let is_ready = |name: &str| pod.status.container_statuses.iter().any(|status| status.name == name && status.ready);
+    pod.spec.containers.iter().any(|container| container.image.as_deref() == Some(image) && is_ready(&container.name))
+}

@@ -1,0 +1,62 @@
+//! What the quotas of a namespace allow of what pods use.
+
+use k8s_openapi::api::core::v1::ResourceQuota;
+use kube::{Api, api::ListParams};
+use menagerie_model::plan::before::QuotaUse;
+
+use super::{LIST_QUOTAS, answer};
+use crate::{Cluster, write::within};
+
+impl Cluster {
+    pub(super) async fn quotas(&self, namespace: &str) -> Vec<QuotaUse> {
+        if !self.lacks(&[LIST_QUOTAS], namespace).is_empty() {
+            return Vec::new();
+        }
+        let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
+        let read = answer(within("the quotas".into(), quotas.list(&ListParams::default())).await);
+        read.into_iter().flatten().flat_map(uses).collect()
+    }
+}
+
+/// Of a quota for every pod: which pods one with a scope counts is not known here.
+fn uses(quota: ResourceQuota) -> Vec<QuotaUse> {
+    let spec = quota.spec.unwrap_or_default();
+    if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
+        return Vec::new();
+    }
+    let (name, status) = (quota.metadata.name.unwrap_or_default(), quota.status.unwrap_or_default());
+    let used = status.used.unwrap_or_default();
+    let of_pods = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_of_pods(resource));
+    of_pods
+        .map(|(resource, hard)| {
+            let used = used.get(&resource).map(|used| used.0.clone()).unwrap_or_default();
+            QuotaUse { quota: name.clone(), resource, used, hard: hard.0 }
+        })
+        .collect()
+}
+
+/// What a pod takes. Claims and other objects are there already.
+fn is_of_pods(resource: &str) -> bool {
+    let resource = resource.trim_start_matches("requests.").trim_start_matches("limits.");
+    ["pods", "count/pods", "cpu", "memory", "ephemeral-storage"].contains(&resource)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_what_counts_every_pod_is_read() {
+        let quota = |spec: serde_json::Value| -> ResourceQuota {
+            let amounts = json!({"requests.memory": "2Gi", "persistentvolumeclaims": "3", "pods": "3"});
+            serde_json::from_value(json!({"metadata": {"name": "team"}, "spec": spec, "status": {"hard": amounts, "used": {"pods": "4"}}}))
+                .unwrap()
+        };
+        let told = |spec| uses(quota(spec)).into_iter().map(|quota| (quota.resource, quota.used, quota.hard)).collect::<Vec<_>>();
+        let text = String::from;
+        assert_eq!(told(json!({})), [(text("pods"), text("4"), text("3")), (text("requests.memory"), text(""), text("2Gi"))]);
+        assert_eq!(told(json!({"scopes": ["BestEffort"]})), []);
+    }
+}

@@ -1,0 +1,167 @@
+//! By which template a pod comes back, and how that differs from the one that it was made of. Kubernetes keeps both as ControllerRevisions.
+
+use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
+use kube::Api;
+use menagerie_core::observed::ObservedEnsemble;
+use menagerie_model::{
+    ensemble::member::PodFacts,
+    plan::{DiffLine, before::TemplateChange},
+};
+use serde_json::Value;
+
+use super::{GET_REVISIONS, answer};
+use crate::{Cluster, differing::differing, write::within};
+
+/// More lines than these nobody reads.
+const LINES: usize = 60;
+/// Kinds of volumes that hold no data.
+const WITHOUT_DATA: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
+
+impl Cluster {
+    /// What a new pod has otherwise than this one; nothing where it comes back as it is, or where the controller has not looked at the template yet.
+    pub(super) async fn change_of(
+        &self,
+        observed: &ObservedEnsemble,
+        set: &StatefulSet,
+        pod: &str,
+        facts: &PodFacts,
+    ) -> Option<TemplateChange> {
+        let namespace = &observed.name.namespace;
+        let (own, next) = (facts.revision.as_ref()?, next_revision(set, pod)?);
+        if *own == next {
+            return None;
+        }
+        // What this panel may not read is told as far as the objects in memory tell it.
+        let told = || {
+            let images = facts.image.clone().zip(observed.image.clone()).filter(|(before, after)| before != after);
+            let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) == Some(&next);
+            TemplateChange { image: images.filter(|_| is_newest), ..TemplateChange::default() }
+        };
+        if !self.lacks(&[GET_REVISIONS], namespace).is_empty() {
+            return Some(told());
+        }
+        let revisions: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
+        let read = async |name: &str| {
+            let found = answer(within(format!("ControllerRevision {name}"), revisions.get_opt(name)).await).flatten()?;
+            found.data.and_then(|data| data.0.pointer("/spec/template").cloned())
+        };
+        match (read(own).await, read(&next).await) {
+            (Some(before), Some(after)) => difference(&before, &after, facts.image.as_deref()),
+            _ => Some(told()),
+        }
+    }
+}
+
+/// As the StatefulSet's controller chooses it (`newVersionedStatefulSetPod`): below a partition, and while a rollout has not come to it, a pod comes back by
+/// the current revision; else by the newest.
+fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
+    let (spec, status) = (set.spec.as_ref()?, set.status.as_ref()?);
+    if set.metadata.generation.is_some_and(|wanted| status.observed_generation.is_none_or(|seen| seen < wanted)) {
+        return None;
+    }
+    let ordinal: i32 = pod.rsplit_once('-')?.1.parse().ok()?;
+    let start = spec.ordinals.as_ref().and_then(|ordinals| ordinals.start).unwrap_or_default();
+    let strategy = spec.update_strategy.as_ref();
+    let on_delete = strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete");
+    let partition = strategy.and_then(|strategy| strategy.rolling_update.as_ref()?.partition);
+    let kept = partition.unwrap_or_else(|| status.current_replicas.unwrap_or_default());
+    let by_current = !on_delete && ordinal < start + kept;
+    if by_current { status.current_revision.clone() } else { status.update_revision.clone() }
+}
+
+/// Both templates line by line; nothing where no line differs. `image` is what the server of the present pod runs.
+fn difference(before: &Value, after: &Value, image: Option<&str>) -> Option<TemplateChange> {
+    let lines: Vec<DiffLine> = differing(before, after, |name| format!("[{name}]")).into_iter().take(LINES).collect();
+    if lines.is_empty() {
+        return None;
+    }
+    Some(TemplateChange {
+        lines,
+        image: image.and_then(|image| Some((image.to_owned(), successor(before, after, image)?))),
+        volumes: data(before) != data(after),
+    })
+}
+
+/// The image that the container with this one has afterwards, where it is another.
+fn successor(before: &Value, after: &Value, image: &str) -> Option<String> {
+    let containers = |template: &Value| template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default();
+    let name = containers(before).into_iter().find(|container| container["image"] == image)?["name"].clone();
+    let next = containers(after).into_iter().find(|container| container["name"] == name)?["image"].as_str()?.to_owned();
+    (next != image).then_some(next)
+}
+
+/// Where data can lie: what is mounted, but for what volumes without data bring.
+fn data(template: &Value) -> Vec<Value> {
+    let all = |value: &Value, key: &str| value[key].as_array().cloned().unwrap_or_default();
+    let spec = &template["spec"];
+    let volumes = all(spec, "volumes");
+    let has_none =
+        |name: &Value| volumes.iter().any(|volume| volume["name"] == *name && WITHOUT_DATA.iter().any(|kind| !volume[*kind].is_null()));
+    let mounts = all(spec, "containers").into_iter().flat_map(|container| all(&container, "volumeMounts"));
+    let mut found: Vec<Value> = mounts.filter(|mount| !has_none(&mount["name"])).collect();
+    found.extend(volumes.iter().filter(|volume| !has_none(&volume["name"])).cloned());
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn set(strategy: Value) -> StatefulSet {
+        let spec = json!({"serviceName": "zk", "selector": {}, "template": {}, "updateStrategy": strategy});
+        let status =
+            json!({"replicas": 3, "currentReplicas": 2, "observedGeneration": 2, "currentRevision": "old", "updateRevision": "new"});
+        serde_json::from_value(json!({"metadata": {"name": "zk", "generation": 2}, "spec": spec, "status": status})).unwrap()
+    }
+
+    #[test]
+    fn a_pod_comes_back_by_the_revision_that_its_controller_chooses() {
+        let rolling = |partition: Value| json!({"type": "RollingUpdate", "rollingUpdate": {"partition": partition}});
+        for (strategy, expected) in [
+            (json!({"type": "OnDelete"}), ["new", "new", "new"]),
+            (rolling(json!(null)), ["old", "old", "new"]),
+            (rolling(json!(0)), ["new", "new", "new"]),
+            (rolling(json!(1)), ["old", "new", "new"]),
+            (rolling(json!(3)), ["old", "old", "old"]),
+        ] {
+            let revisions = ["zk-0", "zk-1", "zk-2"].map(|pod| next_revision(&set(strategy.clone()), pod).unwrap());
+            assert_eq!(revisions, expected, "{strategy}");
+        }
+        let mut unseen = set(json!({"type": "OnDelete"}));
+        unseen.metadata.generation = Some(3);
+        assert_eq!(next_revision(&unseen, "zk-0"), None);
+    }
+
+    fn template(image: &str, volume: Value, password: &str) -> Value {
+        json!({"$patch": "replace", "metadata": {"labels": {"app": "zk"}}, "spec": {
+            "containers": [
+                {"name": "exporter", "image": "exporter:1"},
+                {"name": "zookeeper", "image": image, "env": [{"name": "PASSWORD", "value": password}],
+                    "volumeMounts": [{"name": "data", "mountPath": "/data"}, {"name": "config", "mountPath": "/conf"}]},
+            ],
+            "volumes": [{"name": "config", "configMap": {"name": "zk"}}, volume],
+        }})
+    }
+
+    #[test]
+    fn what_differs_is_told_line_by_line_and_without_what_people_hide() {
+        let scratch = || json!({"name": "scratch", "emptyDir": {}});
+        let before = template("zookeeper:3.8.4", scratch(), "alpha");
+        assert_eq!(difference(&before, &before.clone(), None), None);
+
+        let upgraded = difference(&before, &template("zookeeper:3.9.4", scratch(), "alpha"), Some("zookeeper:3.8.4")).unwrap();
+        assert_eq!(upgraded.image, Some(("zookeeper:3.8.4".into(), "zookeeper:3.9.4".into())));
+        let path = "spec.containers[zookeeper].image";
+        let lines = [DiffLine::Removed(format!("{path}: zookeeper:3.8.4")), DiffLine::Added(format!("{path}: zookeeper:3.9.4"))];
+        assert_eq!((&upgraded.lines[..], upgraded.volumes), (&lines[..], false));
+
+        let moved =
+            difference(&before, &template("zookeeper:3.8.4", json!({"name": "scratch", "hostPath": {"path": "/x"}}), "alpha"), None);
+        assert!(moved.unwrap().volumes);
+        let secret = difference(&before, &template("zookeeper:3.8.4", scratch(), "beta"), Some("zookeeper:3.8.4")).unwrap();
+        assert_eq!((secret.image.clone(), secret.volumes, secret.lines.len()), (None, false, 2));
+        assert!(!format!("{secret:?}").contains("alpha") && !format!("{secret:?}").contains("beta"), "{secret:?}");
+    }
+}

@@ -1,0 +1,272 @@
+//! The bundle as Kubernetes' own types read it, and as a person reviews it.
+
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+use menagerie_model::action::create::Volumes;
+
+use super::*;
+use crate::{driver, prune::Watched as _};
+
+fn name() -> EnsembleName {
+    EnsembleName::new("alpha", "prod", "zk-new")
+}
+
+pub(super) fn spec() -> CreateSpec {
+    CreateSpec {
+        driver: Default::default(),
+        members: 3,
+        version: "3.9.4".into(),
+        image: "docker.io/library/zookeeper:3.9.4".into(),
+        cpu: "250m".into(),
+        memory: "512Mi".into(),
+        heap_mb: 256,
+        storage: "1Gi".into(),
+        storage_class: None,
+        volumes: Default::default(),
+        pods: vec![],
+        package: None,
+        network_policy: true,
+        takes_over: false,
+    }
+}
+
+fn stateful_set() -> StatefulSet {
+    let parts = parts(&name(), &spec(), &Site::default());
+    serde_json::from_value(parts.last().unwrap().value.clone()).unwrap()
+}
+
+#[test]
+fn a_review_names_every_object_in_the_order_of_writing_and_shows_no_secret() {
+    let writes = writes(&name(), &spec(), &Site { makes_namespace: true, ..Site::default() });
+    let objects: Vec<_> = writes.iter().map(|write| write.object.as_str()).collect();
+    assert_eq!(
+        objects,
+        [
+            "Namespace prod",
+            "Secret prod/zk-new-super",
+            "ConfigMap prod/zk-new-start",
+            "Service prod/zk-new-headless",
+            "Service prod/zk-new-client",
+            "PodDisruptionBudget prod/zk-new",
+            "NetworkPolicy prod/zk-new",
+            "StatefulSet prod/zk-new",
+        ]
+    );
+    let lines: Vec<_> = writes[1].lines.iter().map(|line| format!("{line:?}")).collect();
+    assert!(lines.iter().any(|line| line.contains("drawn when it is made")), "{lines:?}");
+}
+
+#[test]
+fn a_review_reads_as_yaml() {
+    let writes = writes(&name(), &spec(), &Site::default());
+    let text: Vec<_> = writes[4]
+        .lines
+        .iter()
+        .map(|line| match line {
+            DiffLine::Added(text) | DiffLine::Same(text) | DiffLine::Removed(text) => text.as_str(),
+        })
+        .collect();
+    let budget: PodDisruptionBudget = serde_saphyr::from_str(&text.join("\n")).unwrap();
+    assert_eq!(budget.metadata.name.as_deref(), Some("zk-new"));
+    assert!(text.contains(&"  maxUnavailable: 1"), "{text:#?}");
+}
+
+#[test]
+fn our_own_ensemble_is_recognised_as_ours() {
+    let mut set = stateful_set().pruned();
+    set.metadata.uid = Some("u".into());
+    set.metadata.resource_version = Some("1".into());
+    let set = driver::GatheredSet {
+        stateful_set: set.into(),
+        pods: vec![],
+        claims: vec![],
+        services: vec![],
+        own_services: vec![],
+        shared_services: vec![],
+        events: vec![],
+    };
+    let gathered =
+        driver::Gathered { name: "zk-new".into(), owners: vec![], beside: driver::Beside::default(), says_so: false, sets: vec![set] };
+    let seen = driver::observe("alpha", &gathered, menagerie_model::Timestamp::from_ms(0)).unwrap();
+    assert_eq!(seen.layout, Layout::Menagerie);
+    assert_eq!(seen.super_secret.as_deref(), Some("zk-new-super"));
+    assert_eq!((seen.replicas, seen.client_port, seen.admin_port), (3, 2181, Some(8080)));
+}
+
+#[test]
+fn an_ensemble_of_every_bundle_so_far_is_ours() {
+    let meta = |version: &str| {
+        let mut meta = stateful_set().metadata;
+        meta.annotations.as_mut().unwrap().insert(mark::BUNDLE.into(), version.into());
+        meta
+    };
+    assert_eq!(["1", "2", "3"].map(|version| mark::is_ours(&meta(version))), [true, true, false]);
+    assert!(mark::is_ours(&stateful_set().metadata), "the newest one is among them");
+}
+
+#[test]
+fn probes_start_no_process_and_ask_for_what_they_mean() {
+    let container = stateful_set().spec.unwrap().template.spec.unwrap().containers.remove(0);
+    let ports = container.ports.unwrap();
+    let source = include_str!("Probes.java");
+    for (probe, port) in [(container.startup_probe, "alive"), (container.readiness_probe, "serving"), (container.liveness_probe, "alive")] {
+        assert_eq!(probe.unwrap().tcp_socket.unwrap().port, IntOrString::String(port.into()));
+        let number = ports.iter().find(|of| of.name.as_deref() == Some(port)).unwrap().container_port;
+        assert!(source.contains(&format!("{}_PORT = {number};", port.to_uppercase())), "{port}");
+    }
+}
+
+#[test]
+fn whoever_reaches_a_member_cannot_copy_or_replace_its_data() {
+    let settings = parts(&name(), &spec(), &Site::default())[0].value["data"]["zoo.cfg"].clone();
+    for line in ["admin.snapshot.enabled=false", "admin.restore.enabled=false"] {
+        assert!(settings.as_str().unwrap().lines().any(|set| set == line), "{line}");
+    }
+}
+
+#[test]
+fn a_network_policy_is_left_out_where_somebody_wished_that() {
+    let kinds = |network_policy| {
+        let parts = parts(&name(), &CreateSpec { network_policy, ..spec() }, &Site::default());
+        parts.iter().filter(|part| part.resource.kind == "NetworkPolicy").count()
+    };
+    assert_eq!([true, false].map(kinds), [1, 0]);
+}
+
+#[test]
+fn pods_get_the_digest_and_never_the_password() {
+    let text = serde_json::to_string(&stateful_set()).unwrap();
+    assert!(text.contains(r#""key":"digest""#));
+    assert!(!text.contains("password"));
+}
+
+#[test]
+fn selectors_pick_the_members() {
+    let set = stateful_set();
+    let labels = set.spec.unwrap().template.metadata.unwrap().labels.unwrap();
+    for part in parts(&name(), &spec(), &Site::default()) {
+        let selector = part.value.pointer("/spec/selector/matchLabels").or(part.value.pointer("/spec/selector"));
+        for (key, value) in selector.and_then(Value::as_object).into_iter().flatten() {
+            assert_eq!(labels.get(key).map(String::as_str), value.as_str(), "{} of {}", key, part.object());
+        }
+    }
+}
+
+#[test]
+fn a_storage_class_is_named_only_where_one_was_chosen() {
+    let class = |spec: &CreateSpec| {
+        let part = parts(&name(), spec, &Site::default()).pop().unwrap();
+        part.value.pointer("/spec/volumeClaimTemplates/0/spec/storageClassName").cloned()
+    };
+    assert_eq!(class(&spec()), None);
+    assert_eq!(class(&CreateSpec { storage_class: Some("fast".into()), ..spec() }), Some(json!("fast")));
+}
+
+#[test]
+fn what_becomes_of_the_data_is_told_to_whoever_runs_the_ensemble() {
+    let told = |spec: CreateSpec, path: &str| {
+        parts(&name(), &spec, &Site::default()).iter().rev().find_map(|part| part.value.pointer(path).cloned())
+    };
+    let own = |volumes| told(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy");
+    assert_eq!(own(Volumes::Retain), Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"})));
+    assert_eq!(own(Volumes::Delete), Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})), "a change of size keeps every volume");
+    let pravega = |volumes, path: &str| told(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path);
+    assert_eq!(pravega(Volumes::Delete, "/spec/persistence/reclaimPolicy"), Some(json!("Delete")));
+    assert_eq!(pravega(Volumes::Ephemeral, "/spec/storageType"), Some(json!("ephemeral")));
+    assert_eq!(pravega(Volumes::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"), Some(json!("1Gi")));
+    assert_eq!(pravega(Volumes::Ephemeral, "/spec/persistence"), None, "of both the operator would take the volumes");
+    let platform = |volumes| told(CreateSpec { volumes, ..of_opensaola() }, "/spec/parameters/persistence/reclaimPolicy");
+    assert_eq!([Volumes::Retain, Volumes::Delete].map(platform), [Some(json!("Retain")), Some(json!("Delete"))]);
+}
+
+fn of_opensaola() -> CreateSpec {
+    CreateSpec {
+        driver: DriverKind::OpenSaola,
+        version: "3.7.2".into(),
+        image: "registry:443/middleware/zookeeper:3.7.2".into(),
+        storage_class: Some("standard".into()),
+        package: Some(menagerie_model::action::create::platform::Package {
+            name: "zookeeper-1.3.1".into(),
+            version: "1.3.1".into(),
+            operator: "zookeeper-operator-standard".into(),
+        }),
+        ..spec()
+    }
+}
+
+#[test]
+fn a_middleware_names_everything_that_the_platform_would_guess() {
+    let part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
+    let text = |path: &str| part.value.pointer(path).and_then(Value::as_str).unwrap_or_default();
+    assert_eq!(text("/metadata/labels/middleware.cn~1packagename"), "zookeeper-1.3.1");
+    assert_eq!(text("/spec/operatorBaseline/name"), "zookeeper-operator-standard");
+    assert_eq!(text("/spec/necessary/repository"), "registry:443/middleware");
+    let zookeeper = part.value.pointer("/spec/necessary/resource/zookeeper").unwrap();
+    assert_eq!(
+        *zookeeper,
+        json!({"replicas": 3, "requests": {"cpu": "250m", "memory": "512Mi"}, "limits": {"cpu": "1", "memory": "512Mi"},
+            "volume": {"size": "1Gi", "storageClass": "standard"}})
+    );
+}
+
+#[test]
+fn a_middlewares_password_is_drawn_when_it_is_written_and_is_no_part_of_the_review() {
+    let password = |part: &Part| part.value.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap().to_owned();
+    let mut part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
+    let shown = password(&part);
+    opensaola::seal(&mut part);
+    assert!(password(&part).len() == 32 && password(&part) != shown);
+    let review = format!("{:?}", writes(&name(), &of_opensaola(), &Site::default()));
+    assert!(review.contains("drawn when it is made") && !review.contains(&password(&part)), "{review}");
+}
+
+#[test]
+fn what_was_wished_of_the_pods_stands_where_whoever_runs_it_reads_it() {
+    use menagerie_model::action::pod_template::{PodChange, PodKey};
+    let set = |key, after: &str| PodChange { key, before: None, after: Some(after.to_owned()) };
+    let pods = vec![
+        set(PodKey::NodeSelector, "disk=ssd"),
+        set(PodKey::Tolerations, "dedicated=zk:NoSchedule"),
+        set(PodKey::AntiAffinity, "required_hostname"),
+        set(PodKey::Labels, "team=orders"),
+    ];
+    let object = |driver| parts(&name(), &CreateSpec { driver, pods: pods.clone(), ..spec() }, &Site::default()).pop().unwrap().value;
+    let required = "requiredDuringSchedulingIgnoredDuringExecution";
+    let own = object(DriverKind::StatefulSet)["spec"].take();
+    let (template, pod) = (&own["template"], &own["template"]["spec"]);
+    assert_eq!((&pod["nodeSelector"], &template["metadata"]["labels"]["team"]), (&json!({"disk": "ssd"}), &json!("orders")));
+    assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "what was there stays");
+    let apart = &pod["affinity"]["podAntiAffinity"];
+    assert_eq!((apart.as_object().unwrap().len(), &apart[required][0]["topologyKey"]), (1, &json!("kubernetes.io/hostname")));
+    assert_eq!(pod["containers"][0]["name"], json!("zookeeper"));
+    let pravega = object(DriverKind::Pravega)["spec"]["pod"].take();
+    assert_eq!((&pravega["labels"], &pravega["env"][0]["name"]), (&json!({"team": "orders"}), &json!("ZK_SERVER_HEAP")));
+    assert_eq!(pravega["affinity"]["podAntiAffinity"][required][0]["labelSelector"]["matchLabels"], json!({"app": "zk-new"}));
+    let group = object(DriverKind::Stackable)["spec"]["servers"]["roleGroups"]["default"].take();
+    assert_eq!((&group["config"]["affinity"]["nodeSelector"], &group["replicas"]), (&json!({"disk": "ssd"}), &json!(3)));
+    assert_eq!(group["podOverrides"]["spec"]["tolerations"][0]["key"], json!("dedicated"));
+}
+
+#[test]
+fn a_field_that_the_schema_does_not_know_is_not_dropped_without_a_word() {
+    for dry_run in [true, false] {
+        let params = apply::params(dry_run);
+        assert!(matches!(params.field_validation, Some(kube::api::ValidationDirective::Strict)) && params.dry_run == dry_run, "{params:?}");
+    }
+}
+
+#[test]
+fn a_member_that_pravegas_operator_removes_has_time_for_its_clients_and_then_for_its_vote() {
+    let object = |spec: &CreateSpec| parts(&name(), spec, &Site::default()).remove(0).value;
+    let pravega = object(&CreateSpec { driver: DriverKind::Pravega, ..spec() });
+    assert_eq!(pravega.pointer("/spec/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
+    assert_eq!(object(&of_opensaola()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
+}
+
+#[test]
+fn pravega_members_get_short_dns_cache_and_election_backoff() {
+    let object = parts(&name(), &CreateSpec { driver: DriverKind::Pravega, ..spec() }, &Site::default()).pop().unwrap().value;
+    let variable = &object["spec"]["pod"]["env"][1];
+    assert_eq!(variable["name"], "SERVER_JVMFLAGS");
+    let flags = variable["value"].as_str().unwrap();
+    assert!(flags.contains("inetaddr.ttl=2") && flags.contains("maxNotificationInterval=1600"), "{flags}");
+}

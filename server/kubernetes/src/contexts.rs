@@ -1,0 +1,59 @@
+//! The clusters of a person's kubeconfig, as `kubectl config get-contexts` lists them.
+
+use std::collections::HashSet;
+
+use kube::config::Kubeconfig;
+use menagerie_core::config::{ClusterConfig, kubeconfigs};
+
+/// Longest name of a cluster: an RFC 1123 label.
+const NAME: usize = 63;
+
+/// One cluster a context, from the files of `KUBECONFIG`, or from `~/.kube/config`.
+pub fn of_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
+    let files = kubeconfigs();
+    let (mut taken, mut clusters, mut faults) = (HashSet::new(), Vec::new(), Vec::new());
+    for file in &files {
+        match Kubeconfig::read_from(file) {
+            Ok(kubeconfig) => {
+                for context in kubeconfig.contexts {
+                    clusters.push(ClusterConfig::of_context(free_label(&context.name, &mut taken), file.clone(), context.name));
+                }
+            }
+            Err(error) => faults.push(format!("{}: {error}", file.display())),
+        }
+    }
+    match clusters.is_empty() {
+        false => Ok(clusters),
+        true if faults.is_empty() => Err("your kubeconfig names no context. `kubectl config get-contexts` should list one".into()),
+        true => Err(format!("no cluster to show: {}", faults.join("; "))),
+    }
+}
+
+/// The context's name as a label that no other has.
+fn free_label(context: &str, taken: &mut HashSet<String>) -> String {
+    let plain: String = context.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect();
+    // What tells contexts of a cloud apart stands at their end.
+    let end = plain.len().saturating_sub(NAME - 4);
+    let label = Some(plain[end..].trim_matches('-')).filter(|label| !label.is_empty()).unwrap_or("cluster").to_owned();
+    let free = (1..).map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") }).find(|label| !taken.contains(label));
+    let free = free.unwrap_or(label);
+    taken.insert(free.clone());
+    free
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_model::name::check_label;
+
+    use super::*;
+
+    #[test]
+    fn every_context_becomes_a_label_of_its_own() {
+        let mut taken = HashSet::new();
+        let eks = "arn:aws:eks:eu-central-1:123456789012:cluster/a-cluster-with-a-name-that-goes-on";
+        let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks].map(|name| free_label(name, &mut taken)).into();
+        assert_eq!(labels[..4], ["kind-kind", "kind-kind-2", "cluster", "cluster-2"]);
+        assert!(labels[4].ends_with("a-cluster-with-a-name-that-goes-on"));
+        assert!(labels.iter().all(|label| check_label(label, 63).is_ok()), "{labels:?}");
+    }
+}

@@ -1,0 +1,91 @@
+//! Why something is taken for an ensemble, and the chain of objects from the one that a person declares down to the StatefulSets.
+
+use k8s_openapi::{
+    api::apps::v1::StatefulSet,
+    apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference},
+};
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        driver::{Layer, LayerCondition},
+        status::Evidence,
+    },
+};
+
+use super::{Gathered, GatheredSet, doubt, driver, recognise, stateful_set};
+use crate::owners::controller;
+
+/// An operator's object for ZooKeeper is evidence enough; without one, the score of the StatefulSet.
+pub(super) fn all(gathered: &Gathered) -> Vec<Evidence> {
+    if gathered.owners.is_empty() {
+        let set = gathered.sets.first().map(|set| &*set.stateful_set);
+        let found = set.and_then(recognise).map(|(evidence, _)| evidence);
+        let told = || set.and_then(doubt).map(|(evidence, _)| told(evidence));
+        return found.or_else(told).unwrap_or_default();
+    }
+    let name = |meta: &ObjectMeta| meta.name.clone().unwrap_or_default();
+    let fact = |o: &super::OwnerObject| Evidence { strong: true, fact: format!("{} {} ({})", o.kind, name(&o.metadata), o.api_version) };
+    gathered.owners.iter().map(fact).collect()
+}
+
+/// What left a doubt, with what its pod answered.
+pub(super) fn told(found: Vec<Evidence>) -> Vec<Evidence> {
+    std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(found).collect()
+}
+
+/// The layers, top first. An owner that nobody watches is named above what it owns.
+pub(super) fn chain(gathered: &Gathered) -> Vec<Layer> {
+    let above = gathered.owners.first().and_then(|top| owner(&top.metadata));
+    let mut layers: Vec<Layer> = above.map(|owner| Layer::named(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
+    layers.extend(gathered.owners.iter().map(|owner| driver(owner).layer(owner)));
+    for set in &gathered.sets {
+        layers.extend(unknown_owner(gathered, set).map(|owner| Layer::named(&owner.kind, &owner.api_version, &owner.name)));
+        layers.extend(of_set(&set.stateful_set));
+    }
+    layers
+}
+
+/// Who would make an object anew, or write it back: its controller, else whoever owns it. Strimzi's references say `controller: false`.
+fn owner(meta: &ObjectMeta) -> Option<&OwnerReference> {
+    controller(meta).or_else(|| meta.owner_references.iter().flatten().next())
+}
+
+/// The owner of a StatefulSet that no driver reads.
+pub(super) fn unknown_owner<'a>(gathered: &Gathered, set: &'a GatheredSet) -> Option<&'a OwnerReference> {
+    let owner = owner(&set.stateful_set.metadata)?;
+    let known = gathered.owners.iter().any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
+    (!known).then_some(owner)
+}
+
+fn of_set(set: &StatefulSet) -> Option<Layer> {
+    let (spec, status) = (set.spec.as_ref()?, set.status.as_ref());
+    let wanted = stateful_set::replicas(spec);
+    let ready = status.and_then(|status| status.ready_replicas).unwrap_or_default();
+    Some(Layer {
+        says: Some(format!("{ready} of {wanted} ready")),
+        replicas: Some(wanted),
+        behind: stateful_set::unseen(set),
+        ..layer("StatefulSet", "apps/v1", &set.metadata)
+    })
+}
+
+/// A layer with what every object has.
+pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
+    Layer {
+        known: true,
+        deleting_since: meta.deletion_timestamp.as_ref().map(|time| Timestamp::from_ms(time.0.as_millisecond())),
+        ..Layer::named(kind, api_version, meta.name.as_deref().unwrap_or_default())
+    }
+}
+
+/// Conditions as they stand in a status. HarmonyCloud's fork keeps upstream's under another key and a list of pods under this one.
+pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
+    let lists = ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
+    let text = |condition: &serde_json::Value, key: &str| Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty());
+    let read = |condition: &serde_json::Value| {
+        let of_a_pod = condition.get("instanceIP").is_some() || condition.get("name").is_some();
+        let (kind, status) = (text(condition, "type")?, text(condition, "status")?);
+        (!of_a_pod).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
+    };
+    lists.map(|list| list.iter().filter_map(read).collect::<Vec<_>>()).find(|found| !found.is_empty()).unwrap_or_default()
+}

@@ -1,0 +1,100 @@
+//! How servers are started: what variables, operators and images say of the heap and of what is open to everybody, and where nothing can be said.
+
+use menagerie_core::observed::Startup;
+use menagerie_model::ensemble::finding::SkippedBy;
+use serde_json::{Value, json};
+
+use super::*;
+
+/// The hand-written ensemble around the official image, whose start script writes the settings, with these variables and changes.
+fn plain_with(env: Value, change: impl FnOnce(&mut Value)) -> Startup {
+    let mut value: Value = serde_saphyr::from_str(include_str!("../../fixtures/plain.yaml")).unwrap();
+    let container = &mut value["stateful_set"]["spec"]["template"]["spec"]["containers"][1];
+    (container["args"], container["env"]) = (json!(["zkServer.sh", "start-foreground"]), env);
+    change(container);
+    seen(&fixture(&value.to_string())).unwrap().startup
+}
+
+fn variable(name: &str, value: &str) -> Value {
+    json!([{"name": name, "value": value}])
+}
+
+#[test]
+fn the_heap_is_what_one_source_says_and_unknown_where_several_differ() {
+    let from = |env| plain_with(env, |_| {}).heap_mb;
+    for (env, heap_mb) in [
+        (json!([]), None),
+        (variable("ZK_SERVER_HEAP", "512"), Some(512)),
+        (variable("ZOO_HEAP_SIZE", "1024"), Some(1024)),
+        (variable("JVMFLAGS", "-Xms1g -Xmx2g"), Some(2048)),
+        (variable("SERVER_JVMFLAGS", "-Xmx786432k"), Some(768)),
+        (variable("JVMFLAGS", "-Xmx$(HEAP)"), None),
+        (variable("HEAP_MB", "512"), None),
+        (json!([{"name": "ZK_SERVER_HEAP", "value": "512"}, {"name": "JVMFLAGS", "value": "-Xmx2g"}]), None),
+        (
+            json!([{"name": "ZK_SERVER_HEAP", "value": "512"}, {"name": "JVMFLAGS", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}}]),
+            None,
+        ),
+    ] {
+        assert_eq!(from(env.clone()), heap_mb, "{env}");
+    }
+}
+
+#[test]
+fn copies_are_open_where_the_official_image_writes_the_settings_and_nothing_closes_both() {
+    let both = "admin.snapshot.enabled=false admin.restore.enabled=false";
+    let flags = "-Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false";
+    for (env, open) in [
+        (json!([]), true),
+        (variable("ZOO_CFG_EXTRA", "admin.snapshot.enabled=false"), true),
+        (variable("ZOO_CFG_EXTRA", both), false),
+        (variable("JVMFLAGS", flags), false),
+        (variable("JAVA_TOOL_OPTIONS", flags), false),
+        (json!([{"name": "ZOO_CFG_EXTRA", "valueFrom": {"configMapKeyRef": {"name": "a", "key": "b"}}}]), false),
+    ] {
+        assert_eq!(plain_with(env.clone(), |_| {}).copies_open, open, "{env}");
+    }
+    type Change = fn(&mut Value);
+    let changes: [(&str, Change); 5] = [
+        ("other settings", |container| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}])),
+        ("another script", |container| container["args"] = json!(["bash", "/scripts/run.sh"])),
+        ("another command", |container| container["command"] = json!(["/scripts/run.sh"])),
+        ("variables from elsewhere", |container| container["envFrom"] = json!([{"configMapRef": {"name": "a"}}])),
+        ("another image", |container| container["image"] = json!("docker.io/bitnami/zookeeper:3.9.4")),
+    ];
+    for (what, change) in changes {
+        assert!(!plain_with(json!([]), change).copies_open, "{what}");
+    }
+}
+
+#[test]
+fn acls_are_skipped_by_flags_and_lines_that_are_in_force() {
+    let skipped = |env, change: fn(&mut Value)| plain_with(env, change).acls_skipped;
+    let by = Some(SkippedBy::Settings);
+    assert_eq!(skipped(json!([]), |_| {}), None);
+    assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=yes"), |_| {}), by);
+    assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=no"), |_| {}), None);
+    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), |_| {}), by);
+    let mounted = |container: &mut Value| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}]);
+    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted), None, "the image writes no line then");
+}
+
+#[test]
+fn a_second_port_for_clients_is_the_one_with_tls() {
+    let from = |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
+    let client = json!({"name": "client", "containerPort": 2181});
+    assert_eq!(from(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));
+    assert_eq!(from(json!([client, {"containerPort": 3181}])), Some(3181), "Bitnami's");
+    assert_eq!(from(json!([client, {"name": "follower", "containerPort": 2888}])), None);
+    assert_eq!(from(json!([{"containerPort": 2282}])), None, "Stackable's only one");
+}
+
+#[test]
+fn heap_is_compared_with_the_memory_limit() {
+    let with_limit = |limit: &str| {
+        let set_limit = |container: &mut Value| container["resources"] = json!({"limits": {"memory": limit}});
+        plain_with(json!([{"name": "JVMFLAGS", "value": "-Xmx1024m"}]), set_limit).heap_above_limit
+    };
+    assert_eq!(with_limit("384Mi"), Some((1_024, 384)));
+    assert_eq!(with_limit("2Gi"), None);
+}

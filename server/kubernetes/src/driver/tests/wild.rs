@@ -1,0 +1,128 @@
+//! What is taken for ZooKeeper of the shapes that people run, each a file of `tests/wild/` that says in its first lines what is right.
+
+use std::{collections::BTreeSet, path::Path};
+
+use serde_json::{Value, json};
+
+use super::*;
+use crate::prune::Watched as _;
+
+/// Objects of each file that are ZooKeeper by themselves, by who makes the pods. What a Deployment makes is read from a pod of its template.
+const RIGHT: [(&str, &[&str]); 32] = [
+    ("bare-pods", &["tundra-1", "tundra-2", "tundra-3"]),
+    ("clickhouse-keeper", &[]),
+    ("company-image", &["maple-zk"]),
+    ("config-map-missing", &["larch"]),
+    ("confluent-one-port", &["lagoon"]),
+    ("data-beside-volume", &["cobalt"]),
+    ("data-in-pod", &["amber"]),
+    ("data-on-named-claim", &["birch"]),
+    ("deployment-a-member", &["sorrel-1", "sorrel-2", "sorrel-3"]),
+    ("groups", &["ember"]),
+    ("ids-swapped", &["poplar"]),
+    ("image-gone", &["iris"]),
+    ("kafka-with-sidecar", &["yarrow"]),
+    ("leader-serves-no", &["garnet"]),
+    ("members-never-meet", &["hazel"]),
+    ("myid-from-zero", &["juniper"]),
+    ("not-backup", &[]),
+    ("not-exporter", &[]),
+    ("not-kafka", &[]),
+    ("not-zkui", &[]),
+    ("nothing-but-an-image", &[]),
+    ("observers-apart", &["indigo", "indigo-readers"]),
+    ("official-one-port", &["nectar-coordination"]),
+    ("one-statefulset-a-member", &["fjord-1", "fjord-2", "fjord-3"]),
+    ("pulsar-like", &["kelp-zookeeper"]),
+    ("scaled-to-one", &["willow"]),
+    ("solrcloud-above-pravega", &[]),
+    ("strimzi-podset", &["quartz-zookeeper"]),
+    ("strimzi-statefulset", &["reed-zookeeper"]),
+    ("tls-only", &["violet"]),
+    ("two-statefulsets", &["grove-far", "grove-near"]),
+    ("weighted-voters", &["dune"]),
+];
+
+fn objects(file: &Path) -> Vec<Value> {
+    let text = std::fs::read_to_string(file).unwrap();
+    // YAML of before 2009, as Kubernetes reads it: a number that begins with 0 is octal.
+    text.replace("defaultMode: 0755", "defaultMode: 493").split("\n---\n").map(|object| serde_saphyr::from_str(object).unwrap()).collect()
+}
+
+/// The name under which an object is found, where it is.
+fn found(object: &Value) -> Option<String> {
+    let name = object["metadata"]["name"].as_str()?.to_owned();
+    let pod = |value: Value| Some(serde_json::from_value::<Pod>(value).unwrap()).filter(is_loose).map(Pod::pruned);
+    match object["kind"].as_str()? {
+        "StatefulSet" => {
+            let set: StatefulSet = serde_json::from_value(object.clone()).unwrap();
+            recognise(&set.pruned()).map(|_| name)
+        }
+        "Pod" => makers_name(&pod(object.clone())?),
+        "Deployment" => {
+            let mut made = object["spec"]["template"].clone();
+            made["metadata"]["labels"]["pod-template-hash"] = "5d9".into();
+            made["metadata"]["name"] = format!("{name}-5d9-x7").into();
+            let owner = serde_json::json!({ "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": format!("{name}-5d9"), "uid": "rs", "controller": true });
+            made["metadata"]["ownerReferences"] = Value::Array(vec![owner]);
+            makers_name(&pod(made)?)
+        }
+        _ => None,
+    }
+}
+
+fn files() -> Vec<std::path::PathBuf> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/wild");
+    let mut all: Vec<_> = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path()).collect();
+    all.retain(|file| file.extension().is_some_and(|ending| ending == "yaml"));
+    all.sort();
+    all
+}
+
+#[test]
+fn only_those_are_asked_whose_objects_leave_a_doubt() {
+    let sets = files().iter().flat_map(|file| objects(file)).filter(|object| object["kind"] == "StatefulSet").collect::<Vec<_>>();
+    let sets = sets.into_iter().map(|object| serde_json::from_value::<StatefulSet>(object).unwrap().pruned());
+    let asked: Vec<String> = sets.filter(|set| doubt(set).is_some()).filter_map(|set| set.metadata.name).collect();
+    assert_eq!(asked, ["depot"]);
+    let pods = files().into_iter().flat_map(|file| objects(&file)).filter_map(|object| match object["kind"].as_str()? {
+        "Pod" => Some(object),
+        "Deployment" => Some(object["spec"]["template"].clone()),
+        _ => None,
+    });
+    let pods = pods.map(|object| serde_json::from_value::<Pod>(object).unwrap());
+    let asked: Vec<_> = pods.filter(is_loose_doubt).map(|pod| pod.metadata.name).collect();
+    assert_eq!(asked, [None; 0], "no pod of these is in doubt");
+}
+
+#[test]
+fn a_pod_with_nothing_but_its_image_is_asked_and_shown_once_it_answered() {
+    let pod = json!({
+        "metadata": {"name": "den", "namespace": "wild", "uid": "p1"},
+        "spec": {"containers": [{"name": "server", "image": "registry.example/zookeeper:3.9"}]},
+        "status": {"phase": "Running", "podIP": "10.0.0.7"},
+    });
+    let pod = serde_json::from_value::<Pod>(pod).unwrap();
+    assert!(is_loose_doubt(&pod) && !is_loose(&pod) && pod.matters());
+    let shown = |says_so| {
+        let loose = Loose { name: "den".into(), pods: vec![Arc::new(pod.clone().pruned())], claims: vec![], services: vec![], says_so };
+        observe_loose("alpha", &loose, "den", Timestamp::from_ms(0))
+    };
+    assert_eq!(shown(false), None);
+    let evidence: Vec<String> = shown(true).unwrap().evidence.into_iter().map(|evidence| evidence.fact).collect();
+    assert_eq!(evidence, ["answers srvr", "image registry.example/zookeeper:3.9"]);
+}
+
+#[test]
+fn of_the_shapes_that_people_run_every_server_is_found_and_nothing_else() {
+    let seen: Vec<(String, Vec<String>)> = files()
+        .iter()
+        .map(|file| {
+            let found: BTreeSet<String> = objects(file).iter().filter_map(found).collect();
+            (file.file_stem().unwrap().to_string_lossy().into_owned(), found.into_iter().collect())
+        })
+        .collect();
+    let right: Vec<(String, Vec<String>)> =
+        RIGHT.iter().map(|(file, names)| ((*file).to_owned(), names.iter().map(|name| (*name).to_owned()).collect())).collect();
+    assert_eq!(seen, right);
+}

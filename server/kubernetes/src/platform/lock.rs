@@ -1,0 +1,74 @@
+//! The lock that operators in one namespace share, whatever they watch. Those that wait for it look ready and do nothing.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::core::v1::ConfigMap;
+use kube::Api;
+use menagerie_model::{Permission, action::create::platform::ReadyOperator, package::OperatorRow};
+
+use crate::{Cluster, write::within};
+
+/// The ConfigMap that pravega's operator uses as its lock. The pod that holds it is its owner.
+const LOCK: &str = "zookeeper-operator-lock";
+const GET_CONFIG_MAPS: Permission = Permission::of("get", "", "configmaps");
+
+impl Cluster {
+    /// Sets `waits_for` in namespaces with several operators. A lock that can't be read changes nothing.
+    pub async fn read_locks(&self, operators: &mut [OperatorRow]) {
+        let is_shared = |namespace: &String| operators.iter().filter(|row| row.namespace == *namespace).count() > 1;
+        let namespaces: BTreeSet<String> = operators.iter().map(|row| row.namespace.clone()).filter(is_shared).collect();
+        for namespace in namespaces {
+            if let Some(pod) = self.lock_holder(&namespace).await {
+                mark_waiting(operators, &namespace, &pod);
+            }
+        }
+    }
+
+    /// Returns the ready operators that aren't known to wait for a lock.
+    pub async fn acting_operators(&self) -> Vec<ReadyOperator> {
+        let mut operators = self.operators();
+        self.read_locks(&mut operators).await;
+        operators.retain(|row| row.is_ready && !row.baseline.is_empty() && row.waits_for.is_none());
+        operators.into_iter().map(|row| ReadyOperator { baseline: row.baseline, watches: row.watches }).collect()
+    }
+
+    async fn lock_holder(&self, namespace: &str) -> Option<String> {
+        if self.silent_since().is_some() || !self.lacks(&[GET_CONFIG_MAPS], namespace).is_empty() {
+            return None;
+        }
+        let config_maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
+        let lock = within(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK)).await.ok()??;
+        lock.metadata.owner_references?.into_iter().find(|owner| owner.kind == "Pod").map(|owner| owner.name)
+    }
+}
+
+/// Marks the other operators of the namespace. The pod's name is its operator's, with two suffixes from the Deployment.
+fn mark_waiting(operators: &mut [OperatorRow], namespace: &str, holding_pod: &str) {
+    let name = holding_pod.rsplitn(3, '-').nth(2);
+    let holder = operators.iter().find(|row| row.namespace == namespace && Some(row.name.as_str()) == name);
+    let Some(holder) = holder.map(OperatorRow::full) else { return };
+    for row in operators.iter_mut().filter(|row| row.namespace == namespace && row.full() != holder) {
+        row.waits_for = Some(holder.clone());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn operators_wait_for_the_lock_holder_of_their_namespace() {
+        let waiting = |pod: &str| {
+            let mut operators = [("a", "zk"), ("a", "zk-ha"), ("b", "other")].map(|(namespace, name)| OperatorRow {
+                namespace: namespace.into(),
+                name: name.into(),
+                ..OperatorRow::default()
+            });
+            mark_waiting(&mut operators, "a", pod);
+            operators.map(|row| row.waits_for)
+        };
+        assert_eq!(waiting("zk-5d9c7b6f4-x2k8p"), [None, Some("a/zk".to_owned()), None]);
+        assert_eq!(waiting("zk-ha-5d9c7b6f4-x2k8p"), [Some("a/zk-ha".to_owned()), None, None]);
+        assert_eq!(waiting("unknown-5d9c7b6f4-x2k8p"), [None, None, None]);
+    }
+}

@@ -1,0 +1,51 @@
+//! What is kept of a pod of what was read of it. Of pods that no StatefulSet made only those are kept that run ZooKeeper, or may.
+
+use k8s_openapi::api::core::v1::{ContainerState, ContainerStateTerminated};
+
+use super::{Watched, identity};
+use crate::{
+    driver,
+    pod::{ContainerStatus, Pod, PodSpec, VolumeKind},
+};
+
+/// A container may end with pages of its log as message; this much is read.
+const LONGEST_MESSAGE: usize = 400;
+/// The label that names the revision of the template, set by the StatefulSet's controller.
+const REVISION: &str = "controller-revision-hash";
+
+impl Watched for Pod {
+    fn matters(&self) -> bool {
+        self.is_of_stateful_set() || driver::is_loose(self) || driver::is_loose_doubt(self)
+    }
+
+    fn pruned(mut self) -> Self {
+        let mut revision = None;
+        if self.is_of_stateful_set() {
+            // One label is read, and a map of one takes half a kilobyte.
+            revision = self.metadata.labels.take().and_then(|mut labels| labels.remove(REVISION));
+            self.spec.containers.iter_mut().for_each(|container| container.server = None);
+        }
+        self.status.conditions.retain(|condition| condition.type_ == "PodScheduled" || condition.type_ == "Ready");
+        without_what_is_given(&mut self.spec);
+        self.status.container_statuses.iter_mut().chain(&mut self.status.init_container_statuses).for_each(shorten);
+        Pod { metadata: identity(self.metadata), revision, ..self }
+    }
+}
+
+/// Only where a server can write its data can lie; every pod has a token and some settings mounted besides.
+fn without_what_is_given(spec: &mut PodSpec) {
+    spec.volumes.retain(|volume| volume.kind != VolumeKind::Given);
+    for container in &mut spec.containers {
+        container.volume_mounts.retain(|mount| spec.volumes.iter().any(|volume| volume.name == mount.name));
+    }
+}
+
+fn shorten(status: &mut ContainerStatus) {
+    for state in [&mut status.state, &mut status.last_state] {
+        *state = state.take().filter(|state| **state != ContainerState::default());
+        if let Some(ended) = state.as_mut().and_then(|state| state.terminated.as_mut()) {
+            let message = ended.message.take().map(|message| message.chars().take(LONGEST_MESSAGE).collect());
+            *ended = ContainerStateTerminated { message, container_id: None, ..std::mem::take(ended) };
+        }
+    }
+}

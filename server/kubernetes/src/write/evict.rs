@@ -1,0 +1,83 @@
+//! Having a pod go by eviction, so that its disruption budget counts it at once: a drain of a node at the same moment is then told to wait. A plain
+//! deletion is counted only when the budget's controller has seen the pod go.
+
+use k8s_openapi::api::{core::v1::Pod, policy::v1::PodDisruptionBudget};
+use kube::{
+    Api,
+    api::{DeleteParams, PostParams, Preconditions},
+    core::Status,
+};
+use serde_json::json;
+
+use super::{Deleted, LIMIT, WriteError};
+use crate::{
+    Cluster,
+    permissions::EVICT,
+    reflect::{selector_of_budget, selects},
+};
+
+/// What became of a pod that was to go.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Evicted {
+    /// It goes, or went before.
+    Gone(Deleted),
+    /// Its budget does not allow it now; Kubernetes' own sentence.
+    NotNow { message: String },
+}
+
+impl Cluster {
+    /// Has the pod with this uid go and no other of its name: by eviction where one budget counts the pods of this StatefulSet and the panel may evict,
+    /// else by deletion. Kubernetes evicts no pod that two budgets count.
+    pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &str) -> Result<Evicted, WriteError> {
+        if self.budgets_of(namespace, set) != 1 || !self.lacks(&[EVICT], namespace).is_empty() {
+            return self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone);
+        }
+        let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
+        let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
+        let delete = DeleteParams { preconditions: Some(preconditions), ..DeleteParams::default() };
+        // `Api::evict` of kube 5.0 sends the key `delete_options`, which Kubernetes ignores.
+        let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": pod }, "deleteOptions": delete });
+        let params = PostParams::default();
+        let object = format!("Pod {pod}");
+        match tokio::time::timeout(LIMIT, pods.create_subresource::<_, Status>("eviction", pod, &params, &eviction)).await {
+            Ok(Ok(_)) => Ok(Evicted::Gone(Deleted::Marked)),
+            Ok(Err(kube::Error::Api(status))) if status.code == 429 => Ok(Evicted::NotNow { message: said(&status) }),
+            // A role of an earlier release does not give it, and that may not be known yet.
+            Ok(Err(kube::Error::Api(status))) if status.code == 403 => self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone),
+            Ok(Err(error)) => match WriteError::of(object, error) {
+                WriteError::Gone { .. } => Ok(Evicted::Gone(Deleted::Absent)),
+                WriteError::Conflict { .. } => Ok(Evicted::Gone(Deleted::Another)),
+                error => Err(error),
+            },
+            Err(_) => Err(WriteError::Silent { object, source: None }),
+        }
+    }
+
+    fn budgets_of(&self, namespace: &str, set: &str) -> usize {
+        let Some(set) = self.objects.stateful_sets.find(namespace, set) else { return 0 };
+        let counts = |budget: &PodDisruptionBudget| selector_of_budget(budget).is_some_and(|selector| selects(selector, &set));
+        self.objects.budgets.within(namespace).iter().filter(|budget| counts(budget)).count()
+    }
+}
+
+/// The cause names the budget and its figures; the sentence above it does not.
+fn said(status: &Status) -> String {
+    let causes = status.details.iter().flat_map(|details| &details.causes);
+    causes.map(|cause| cause.message.clone()).find(|message| !message.is_empty()).unwrap_or_else(|| status.message.clone())
+}
+
+#[cfg(test)]
+mod tests {
+    use kube::core::response::StatusDetails;
+
+    use super::*;
+
+    #[test]
+    fn a_refusal_is_told_with_the_budgets_own_figures() {
+        let cause = serde_json::json!({"reason": "DisruptionBudget", "message": "The disruption budget zk needs 2 healthy pods and has 2 currently"});
+        let details: StatusDetails = serde_json::from_value(serde_json::json!({"causes": [cause]})).unwrap();
+        let status = Status::failure("Cannot evict pod as it would violate the pod's disruption budget.", "TooManyRequests").with_code(429);
+        assert_eq!(said(&status), "Cannot evict pod as it would violate the pod's disruption budget.");
+        assert_eq!(said(&status.with_details(details)), "The disruption budget zk needs 2 healthy pods and has 2 currently");
+    }
+}

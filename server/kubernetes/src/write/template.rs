@@ -1,0 +1,178 @@
+//! Earlier templates of a StatefulSet, as its controller keeps them in ControllerRevisions: which one was before, what is different in it, and writing it
+//! back whole, as `kubectl rollout undo` does. Beside that the notes by which template and settings members have served.
+
+use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
+use kube::{
+    Api,
+    api::{DynamicObject, ListParams, Patch, PatchParams},
+};
+use menagerie_model::{
+    action::setting::SettingChange,
+    kubernetes::{image::split, manifest::ObjectRef},
+    plan::{DiffLine, served::News},
+};
+use serde_json::{Value, json};
+
+use super::{WriteError, within};
+use crate::{Cluster, differing::differing, manifest::resource, mark};
+
+/// An earlier template.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EarlierTemplate {
+    /// The name of its revision.
+    pub revision: String,
+    /// What is different in it from the newest.
+    pub lines: Vec<DiffLine>,
+}
+
+impl Cluster {
+    /// The template of that revision, or, where none is named, the one before the newest; `None` where it is not kept.
+    pub async fn earlier_template(&self, namespace: &str, set: &str, wanted: Option<&str>) -> Result<Option<EarlierTemplate>, WriteError> {
+        let Some(found) = self.revisions(namespace, set).await? else { return Ok(None) };
+        let newest = found.all.iter().find(|revision| name(revision) == found.newest.as_deref());
+        let before = || found.all.iter().filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision));
+        let earlier = match wanted {
+            Some(wanted) => found.all.iter().find(|revision| name(revision) == Some(wanted)),
+            None => before().max_by_key(|revision| revision.revision),
+        };
+        Ok(earlier.and_then(|earlier| {
+            let lines = differences(newest.and_then(template), template(earlier)?);
+            Some(EarlierTemplate { revision: name(earlier)?.to_owned(), lines })
+        }))
+    }
+
+    /// Writes the template of that revision back, if the StatefulSet is still the version that was seen.
+    pub async fn put_template_back(&self, namespace: &str, set: &str, revision: &str, seen: &str, dry_run: bool) -> Result<(), WriteError> {
+        let title = format!("StatefulSet {set}");
+        let found = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::Gone { object: title.clone() })?;
+        let earlier = found.all.iter().find(|earlier| name(earlier) == Some(revision));
+        let data = earlier.and_then(|earlier| earlier.data.as_ref()).map(|data| data.0.clone());
+        let gone =
+            || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} is not kept any more") };
+        let patch = written_back(data.ok_or_else(gone)?, seen);
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        within(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch))).await.map(|_| ())
+    }
+
+    /// Notes on the object that a person declares by what its members serve.
+    pub async fn note_served(&self, namespace: &str, object: &ObjectRef, news: &News) -> Result<(), WriteError> {
+        let mut notes = serde_json::Map::new();
+        notes.extend(news.revision.iter().map(|revision| (mark::SERVED_REVISION.to_owned(), json!(revision))));
+        notes.extend(news.settings.then(|| (mark::SETTINGS_BEFORE.to_owned(), Value::Null)));
+        self.annotate(namespace, object, Value::Object(notes)).await
+    }
+
+    /// Notes there which settings are written by which nobody has served yet, with their values of before.
+    pub async fn note_settings_before(&self, namespace: &str, object: &ObjectRef, changes: &[SettingChange]) -> Result<(), WriteError> {
+        let note = serde_json::to_string(changes).unwrap_or_default();
+        self.annotate(namespace, object, json!({mark::SETTINGS_BEFORE: note})).await
+    }
+
+    /// Takes the notes of a StatefulSet away that say that settings were written.
+    pub async fn forget_settings(&self, namespace: &str, set: &str) -> Result<(), WriteError> {
+        let object = ObjectRef { api_version: "apps/v1".into(), kind: "StatefulSet".into(), name: set.to_owned() };
+        self.annotate(namespace, &object, json!({mark::SETTINGS_WRITTEN: null, mark::SETTINGS_BEFORE: null})).await
+    }
+
+    async fn annotate(&self, namespace: &str, object: &ObjectRef, notes: Value) -> Result<(), WriteError> {
+        let title = format!("{} {}", object.kind, object.name);
+        let resource = resource(object).ok_or_else(|| WriteError::Gone { object: title.clone() })?;
+        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
+        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let patch = Patch::Merge(json!({"metadata": {"annotations": notes}}));
+        within(title, api.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
+    }
+
+    async fn revisions(&self, namespace: &str, set: &str) -> Result<Option<Revisions>, WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        let Some(found) = within(format!("StatefulSet {set}"), sets.get_opt(set)).await? else { return Ok(None) };
+        let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
+        let all = within(format!("ControllerRevisions of StatefulSet {set}"), api.list(&ListParams::default())).await?;
+        let is_own = |revision: &ControllerRevision| {
+            let mut owners = revision.metadata.owner_references.iter().flatten();
+            owners.any(|owner| Some(&owner.uid) == found.metadata.uid.as_ref())
+        };
+        let newest = found.status.as_ref().and_then(|status| status.update_revision.clone());
+        Ok(Some(Revisions { newest, all: all.items.into_iter().filter(is_own).collect() }))
+    }
+}
+
+struct Revisions {
+    newest: Option<String>,
+    all: Vec<ControllerRevision>,
+}
+
+fn name(revision: &ControllerRevision) -> Option<&str> {
+    revision.metadata.name.as_deref()
+}
+
+fn template(revision: &ControllerRevision) -> Option<&Value> {
+    revision.data.as_ref()?.0.pointer("/spec/template")
+}
+
+/// The controller keeps a template as the very patch that brings it back. The label beside it names the version of its image.
+fn written_back(mut patch: Value, seen: &str) -> Value {
+    let containers = patch.pointer("/spec/template/spec/containers").and_then(Value::as_array);
+    let server = containers.and_then(|all| all.iter().find(|container| container["name"] == "zookeeper"));
+    let image = server.and_then(|server| server["image"].as_str());
+    let version = image.filter(|image| !image.contains('@')).map(|image| split(image).1.to_owned());
+    patch["metadata"] = json!({"resourceVersion": seen});
+    if let Some(version) = version.filter(|version| is_label(version)) {
+        patch["metadata"]["labels"] = json!({"app.kubernetes.io/version": version});
+    }
+    patch
+}
+
+fn is_label(text: &str) -> bool {
+    let ends = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
+    text.len() < 64
+        && ends(text.chars().next())
+        && ends(text.chars().last())
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+}
+
+/// What one template has otherwise than the other, field by field.
+fn differences(newest: Option<&Value>, earlier: &Value) -> Vec<DiffLine> {
+    differing(newest.unwrap_or(&Value::Null), earlier, |name| format!(".{name}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn kept(image: &str, heap: &str) -> Value {
+        let env = json!([{"name": "HEAP_MB", "value": heap}]);
+        json!({"spec": {"template": {"$patch": "replace", "spec": {"containers": [{"name": "zookeeper", "image": image, "env": env}]}}}})
+    }
+
+    #[test]
+    fn a_template_is_put_back_whole_and_only_over_the_version_that_was_seen() {
+        let patch = written_back(kept("registry:5000/zookeeper:3.8.4", "256"), "7");
+        assert_eq!(patch["spec"], kept("registry:5000/zookeeper:3.8.4", "256")["spec"]);
+        assert_eq!(patch["metadata"], json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.8.4"}}));
+        let by_digest = written_back(kept("zookeeper@sha256:00", "256"), "7");
+        assert_eq!(by_digest["metadata"], json!({"resourceVersion": "7"}), "what is no version is no label");
+    }
+
+    #[test]
+    fn what_is_different_is_told_by_its_field() {
+        let (now, then) = (kept("zookeeper:9.9.9", "300"), kept("zookeeper:3.8.4", "300"));
+        let of = |kept: &Value| kept.pointer("/spec/template").unwrap().clone();
+        let lines = [
+            DiffLine::Removed("spec.containers.zookeeper.image: zookeeper:9.9.9".into()),
+            DiffLine::Added("spec.containers.zookeeper.image: zookeeper:3.8.4".into()),
+        ];
+        assert_eq!(differences(Some(&of(&now)), &of(&then)), lines);
+    }
+    #[test]
+    fn that_a_hidden_value_differs_is_told_and_not_the_value() {
+        let template = |password: &str| {
+            let env = json!([{"name": "PASSWORD", "value": password}]);
+            json!({"spec": {"containers": [{"name": "zookeeper", "env": env}]}})
+        };
+        let lines = differences(Some(&template("alpha")), &template("beta"));
+        let said = format!("{lines:?}");
+        assert!(lines.len() == 2 && !said.contains("alpha") && !said.contains("beta"), "{said}");
+    }
+}

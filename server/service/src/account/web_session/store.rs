@@ -1,0 +1,60 @@
+//! The sessions as tower-sessions wants to have them.
+
+use async_trait::async_trait;
+use menagerie_core::error::Error;
+use tower_sessions::{
+    SessionStore,
+    session::{Id, Record},
+    session_store::{Error as SessionError, Result as SessionResult},
+};
+use tracing::warn;
+
+use super::{WebSessions, backend, encode, key_of, memory::Known};
+
+#[async_trait]
+impl SessionStore for WebSessions {
+    async fn create(&self, record: &mut Record) -> SessionResult<()> {
+        loop {
+            let row = self.row(record)?;
+            if self.store.create_session(&row).await.map_err(backend)? {
+                self.memory.keep(row, self.clock.now()).await;
+                return Ok(());
+            }
+            record.id = Id::default();
+        }
+    }
+
+    /// The layer saves once more what a handler has saved: nothing is written that stands already.
+    async fn save(&self, record: &Record) -> SessionResult<()> {
+        let (key, data) = (key_of(&record.id), encode(record)?);
+        if matches!(self.memory.find(&key, self.clock.now()).await, Known::Fresh(row) if row.data == data) {
+            return Ok(());
+        }
+        self.store.save_session(&key, &data).await.map_err(backend)?;
+        self.memory.forget(&key).await;
+        Ok(())
+    }
+
+    async fn load(&self, id: &Id) -> SessionResult<Option<Record>> {
+        let key = key_of(id);
+        let Some(row) = self.find(key).await? else { return Ok(None) };
+        let Ok(data) = rmp_serde::from_slice(&row.data) else {
+            // The parser's message could quote the session's data.
+            let cause = "its data is not understood";
+            self.store.unreadable.record("web_session", hex::encode(&key[..8]), cause);
+            return Err(SessionError::Decode(cause.into()));
+        };
+        Ok(Some(Record { id: *id, data, expiry_date: row.expires_at.to_datetime() }))
+    }
+
+    /// Ends a session here at once. Without Postgres it is remembered as left, and ended there when Postgres is back.
+    async fn delete(&self, id: &Id) -> SessionResult<()> {
+        let key = key_of(id);
+        self.memory.leave(key).await;
+        match self.store.delete_session(&key).await {
+            Ok(()) => self.memory.gone(&key),
+            Err(error) => warn!("ended a session in memory only: {}", Error::from(error).chain()),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,133 @@
+//! Alerts as people see them: those of what they may see, and of the clusters and the panel around that. Kept in memory, so that they are read without
+//! Postgres.
+
+mod change;
+mod receiver;
+mod rules;
+
+use std::sync::Arc;
+
+use menagerie_core::{context::OpContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Scope,
+    alert::{
+        Alert, Mute, Threshold,
+        page::{AlertRow, AlertsFrame, AlertsPage},
+    },
+};
+use tokio::sync::watch;
+
+use super::Services;
+
+/// Alerts on a page.
+const LISTED: usize = 200;
+
+/// As last read.
+#[derive(Default)]
+pub struct Alerting {
+    /// Those that are not settled.
+    pub alerts: watch::Sender<Arc<Vec<Alert>>>,
+    /// Those that have not ended.
+    pub mutes: watch::Sender<Arc<Vec<Mute>>>,
+    /// All of them.
+    pub thresholds: watch::Sender<Arc<Vec<Threshold>>>,
+}
+
+impl Alerting {
+    /// Until when an alert is not sent.
+    pub fn muted_until(&self, alert: &Alert, now: Timestamp) -> Option<Timestamp> {
+        self.mutes.borrow().iter().filter(|mute| mute.covers(alert, now)).map(|mute| mute.until).max()
+    }
+}
+
+impl Services {
+    /// Reads them anew, and answers the alerts. A change of one's own counts at once, another replica's when the loop comes by.
+    pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
+        let times = self.store.alert_setting_times().await?;
+        let is_outlived = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.is_outlived(scope, *at));
+        let mut mutes = self.store.mutes(self.clock.now()).await?;
+        mutes.retain(|mute| !is_outlived(&mute.on, &mute.id));
+        self.alerting.mutes.send_replace(Arc::new(mutes));
+        let mut thresholds = self.store.thresholds().await?;
+        thresholds.retain(|threshold| !is_outlived(&threshold.on, &threshold.id));
+        self.alerting.thresholds.send_replace(Arc::new(thresholds));
+        let mut alerts = self.store.unsettled_alerts().await?;
+        alerts
+            .retain(|alert| self.config.alerts.enabled && alert.on.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some()));
+        let alerts = Arc::new(alerts);
+        self.alerting.alerts.send_replace(alerts.clone());
+        Ok(alerts)
+    }
+
+    /// The page, of a part of the fleet where that text is one.
+    pub async fn open_alerts(&self, cx: &OpContext, scope: &str) -> AlertsPage {
+        let mut firing = self.list_alerts(cx, scope);
+        let more = firing.drain(LISTED.min(firing.len())..).len() as u32;
+        let resolved = self.list_resolved_alerts(cx, scope).await.ok();
+        AlertsPage { firing, more, mutes: self.list_mutes(cx, scope), resolved, frame: self.alerts_frame(cx) }
+    }
+
+    /// Those that fire: what nobody sees to first, then the most urgent, then the newest.
+    pub fn list_alerts(&self, cx: &OpContext, scope: &str) -> Vec<AlertRow> {
+        let (rights, now) = (cx.rights(), self.clock.now());
+        let row = |alert: Alert| AlertRow {
+            muted_until: self.alerting.muted_until(&alert, now),
+            can_change: rights.may_within(Verb::Configure, &alert.on),
+            alert,
+        };
+        let alerts = self.alerting.alerts.borrow().clone();
+        let mut rows: Vec<AlertRow> = firing(&alerts, &seen(cx, scope)).cloned().map(row).collect();
+        rows.sort_by_key(|row| {
+            (row.muted_until.is_some(), row.alert.rule.severity(), row.alert.acknowledged_by.is_some(), -row.alert.since.ms())
+        });
+        rows
+    }
+
+    /// The last that ended.
+    pub async fn list_resolved_alerts(&self, cx: &OpContext, scope: &str) -> Result<Vec<Alert>> {
+        Ok(self.store.resolved_alerts(&seen(cx, scope)).await?)
+    }
+
+    /// Mutes, each with whether it may be ended.
+    pub fn list_mutes(&self, cx: &OpContext, scope: &str) -> Vec<(Mute, bool)> {
+        let (scopes, rights, now, mutes) = (seen(cx, scope), cx.rights(), self.clock.now(), self.alerting.mutes.borrow().clone());
+        let own = mutes.iter().filter(|mute| now < mute.until && touches(&scopes, &mute.on));
+        own.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.on))).collect()
+    }
+
+    /// How many fire unmuted within those scopes or around them.
+    pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
+        let (alerts, now) = (self.alerting.alerts.borrow().clone(), self.clock.now());
+        firing(&alerts, scopes).filter(|alert| self.alerting.muted_until(alert, now).is_none()).count() as u32
+    }
+
+    /// The same for one ensemble.
+    pub(super) fn count_alerts_of(&self, name: &EnsembleName) -> u32 {
+        self.count_alerts(&[Scope::Ensemble(name.clone())])
+    }
+
+    fn alerts_frame(&self, cx: &OpContext) -> AlertsFrame {
+        AlertsFrame {
+            is_enabled: self.config.alerts.enabled,
+            has_receivers: !self.config.alerts.receivers.is_empty(),
+            can_see_receivers: cx.rights().may_everywhere(Verb::Admin),
+            scopes: self.scopes_for(cx, Verb::Configure),
+            now: self.clock.now(),
+        }
+    }
+}
+
+fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a Alert> {
+    alerts.iter().filter(|alert| alert.resolved_at.is_none() && touches(scopes, &alert.on))
+}
+
+/// What may be seen of a part of the fleet; of all, where the text is none.
+fn seen(cx: &OpContext, scope: &str) -> Vec<Scope> {
+    let asked = scope.parse().unwrap_or(Scope::Everything);
+    cx.rights().scopes(Verb::View).iter().filter_map(|own| own.meet(asked.ensembles())).collect()
+}
+
+fn touches(scopes: &[Scope], on: &Scope) -> bool {
+    scopes.iter().any(|own| own.contains(on) || on.contains(own))
+}

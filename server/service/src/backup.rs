@@ -1,0 +1,200 @@
+//! Copies of ensembles' znodes: which there are, which are due, and their files. A file holds whatever any credential opens, so only administrators of the
+//! ensemble may have it.
+
+mod check;
+mod file;
+mod make;
+mod restore;
+mod retention;
+mod snapshot;
+
+use std::{collections::HashMap, sync::Arc};
+
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::{Archive, Content};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Rights,
+    backup::{Backup, BackupObstacle, BackupState, Backups, Restore, page::BackupsPage},
+    error::AppError,
+};
+use menagerie_state::metrics::LastBackup;
+use time::{OffsetDateTime, format_description::well_known::Rfc3339};
+use tokio::sync::watch;
+
+use super::{Services, ownership::may_see_deleted};
+
+const HOUR_MS: i64 = 3_600_000;
+
+/// A file for whoever asked.
+pub struct Download {
+    /// What it is called.
+    pub name: String,
+    /// Its size, where that is known.
+    pub bytes: Option<u64>,
+    /// Its bytes.
+    pub content: Content<'static>,
+}
+
+/// The newest of each ensemble, as last read.
+#[derive(Default)]
+pub struct KnownBackups(watch::Sender<Arc<HashMap<EnsembleName, Newest>>>);
+
+#[derive(Clone, Default)]
+struct Newest {
+    /// The span of time of the last one that is done.
+    span: Option<i64>,
+    last: Option<Backup>,
+    complete_at: Option<Timestamp>,
+    failed: Option<Backup>,
+}
+
+impl Services {
+    /// Reads them anew.
+    pub async fn refresh_backups(&self) -> Result<()> {
+        let mut known: HashMap<EnsembleName, Newest> = HashMap::new();
+        for (name, span, backup) in self.store.newest_backups().await? {
+            if self.present.observed(&name).is_some() && !self.is_own_backup(&name, &backup) {
+                continue;
+            }
+            let newest = known.entry(name).or_default();
+            match backup.state {
+                BackupState::Done => {
+                    newest.span = newest.span.max(Some(span));
+                    if backup.is_complete() {
+                        newest.complete_at = Some(backup.at);
+                    }
+                    newest.last = Some(backup);
+                }
+                BackupState::Failed { .. } => newest.failed = Some(backup),
+                BackupState::Running => {}
+            }
+        }
+        self.backups.0.send_replace(Arc::new(known));
+        Ok(())
+    }
+
+    /// Each ensemble that serves and has no backup for this span of time.
+    pub fn due_backups(&self) -> Vec<EnsembleName> {
+        let known = self.backups.0.borrow().clone();
+        let now = self.clock.now();
+        // Another try in the same span would only meet the limit again.
+        let met_limit = |name: &EnsembleName| {
+            let failed =
+                known.get(name).and_then(|newest| newest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.span_at(name, now));
+            failed.is_some_and(|failed| failed.is_over_limit)
+        };
+        let is_due =
+            |name: &EnsembleName| self.is_backed_up(name) && known.get(name).and_then(|newest| newest.span) < Some(self.span_at(name, now));
+        let serving = self.present.board.statuses().into_iter().filter(|status| status.quorum.serving > 0);
+        serving.map(|status| status.name.clone()).filter(|name| is_due(name) && !met_limit(name)).collect()
+    }
+
+    /// When the span begins. As a time, and not as a count, spans keep their order when their length is changed.
+    ///
+    /// An ensemble's first span begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
+    fn span_at(&self, name: &EnsembleName, at: Timestamp) -> i64 {
+        let start = at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS);
+        start.max(self.lifetime_start(name).ms())
+    }
+
+    fn is_own_backup(&self, name: &EnsembleName, backup: &Backup) -> bool {
+        self.is_of_present(name, backup.ensemble_uid.as_deref(), backup.at)
+    }
+
+    /// The last backup of each ensemble that has one.
+    pub fn last_backups(&self) -> Vec<LastBackup> {
+        let known = self.backups.0.borrow().clone();
+        let last = |(name, newest): (&EnsembleName, &Newest)| {
+            Some(LastBackup { ensemble: name.clone(), is_complete: newest.last.as_ref()?.is_complete(), complete_at: newest.complete_at })
+        };
+        known.iter().filter_map(last).collect()
+    }
+
+    /// What an ensemble's page says; nothing where there are to be none.
+    pub(super) fn backups_of(&self, rights: &Rights, name: &EnsembleName) -> Option<Backups> {
+        let Newest { last, failed, .. } = self.backups.0.borrow().get(name).cloned().unwrap_or_default();
+        let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
+        let failed = failed.filter(is_later);
+        let can_download = rights.may(Verb::Admin, name);
+        (self.is_backed_up(name) || last.is_some()).then_some(Backups { last, failed, can_download })
+    }
+
+    /// Those of an ensemble, newest first. Administrators of the cluster also get those of deleted ensembles of its name.
+    pub async fn list_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+        cx.authorize(Verb::View, name)?;
+        self.visible_backups(cx, name).await
+    }
+
+    async fn visible_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+        let sees_all = may_see_deleted(&cx.rights(), name);
+        let mut backups = self.store.backups(name).await?;
+        backups.retain(|backup| sees_all || self.is_own_backup(name, backup));
+        Ok(backups)
+    }
+
+    /// Their page, which outlives the ensemble.
+    pub async fn open_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<BackupsPage> {
+        let (backups, restores) = tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name))?;
+        if backups.is_empty() {
+            self.status_of(name)?;
+        }
+        let with_address = |restore: Restore| {
+            let address = self.status_of(&restore.into).ok().and_then(|status| status.client_endpoint.clone());
+            (restore, address)
+        };
+        let (rights, config) = (cx.rights(), &self.config.backup);
+        Ok(BackupsPage {
+            ensemble: name.clone(),
+            schedule: (self.is_backed_up(name) && self.status_of(name).is_ok()).then_some((config.every_hours, config.keep)),
+            backups,
+            targets: self.restore_targets(cx, &restores).await?,
+            restores: restores.into_iter().map(with_address).collect(),
+            can_manage: rights.may(Verb::Admin, name),
+            has_snapshots: self.snapshot_place(name).is_some(),
+            read_at: self.clock.now(),
+        })
+    }
+
+    /// The file of the one of that time, or of the newest.
+    pub async fn open_backup(&self, cx: &OpContext, name: &EnsembleName, at: &str) -> Result<Download> {
+        cx.authorize(Verb::Admin, name)?;
+        let backup = self.find_backup(cx, name, at).await?;
+        let content = self.backup_content(name, backup.at).await?;
+        Ok(Download { name: format!("{}-{}", name.name, Backup::file(backup.at)), bytes: Some(backup.bytes), content })
+    }
+
+    async fn find_backup(&self, cx: &OpContext, name: &EnsembleName, at: &str) -> Result<Backup> {
+        let asked = OffsetDateTime::parse(at, &Rfc3339).ok().map(Timestamp::from);
+        let is_meant = |backup: &Backup| backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == asked);
+        self.visible_backups(cx, name).await?.into_iter().find(is_meant).ok_or_else(|| blocked(BackupObstacle::NoBackup))
+    }
+
+    async fn backup_content(&self, name: &EnsembleName, at: Timestamp) -> Result<Content<'static>> {
+        self.archive()?.get(&key(name, at)).await.map_err(file::unreadable)
+    }
+
+    fn archive(&self) -> Result<&dyn Archive> {
+        self.archive.as_deref().ok_or_else(|| blocked(BackupObstacle::Off))
+    }
+
+    fn is_backed_up(&self, name: &EnsembleName) -> bool {
+        self.archive.is_some() && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
+    }
+}
+
+/// Where the file of one lies in the archive.
+fn key(name: &EnsembleName, at: Timestamp) -> String {
+    format!("{name}/{}", Backup::file(at))
+}
+
+fn blocked(obstacle: BackupObstacle) -> Error {
+    Error::new(AppError::BackupBlocked { obstacle }, "could not make or read a backup")
+}
+
+fn state_after(ended: &Result<()>) -> BackupState {
+    ended.as_ref().map_or_else(|error| BackupState::Failed { why: error.chain() }, |()| BackupState::Done)
+}

@@ -1,0 +1,138 @@
+//! Restoring a backup: only into an empty ensemble, so that it costs nobody's data and can be rehearsed any day.
+
+mod passes;
+
+use std::{sync::Arc, time::Duration};
+
+use futures::future::join_all;
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    audit::AuditAction,
+    backup::{Backup, BackupObstacle, BackupState, Restore, RestoreForm, RestoreGaps},
+    error::AppError,
+};
+use menagerie_store::{AuditIntent, AuditOutcome};
+use serde_json::json;
+use tokio::time::timeout;
+
+use super::{blocked, state_after};
+use crate::{Services, operation::checked, znode::substitute_acl};
+
+/// An empty ensemble counts ZooKeeper's own znodes, and those of its operator.
+const OF_AN_EMPTY_ONE: u64 = 7;
+/// The offered ensembles at which the page tries to sign in, and how long it waits for them.
+const MAX_TRIED_TARGETS: usize = 16;
+const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
+
+impl Services {
+    /// The newest restores of an ensemble's backups, as far as their ensembles may be seen.
+    pub async fn list_restores(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Restore>> {
+        cx.authorize(Verb::View, name)?;
+        let rights = cx.rights();
+        let since = self.visible_since(&rights, name);
+        let is_visible = |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
+        Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
+    }
+
+    /// Begins a restore. One that failed is gone on with by asking for it again.
+    pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
+        cx.authorize(Verb::Admin, name)?;
+        let backup = self.find_backup(cx, name, &form.at).await?;
+        if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
+            return Err(blocked(BackupObstacle::NewestIsEmpty));
+        }
+        let backup_at = backup.at;
+        let Ok(Scope::Ensemble(into)) = form.into.trim().parse() else { return Err(blocked(BackupObstacle::NoTarget)) };
+        cx.authorize(Verb::Admin, &into)?;
+        let reason = checked(&form.reason)?;
+        let substitute = substitute_acl(&form.acl)?;
+        if backup.hidden_digests > 0 && substitute.is_empty() {
+            return Err(blocked(BackupObstacle::NeedsAcl));
+        }
+        let is_empty = self.is_empty(cx, &into).await.map_err(|error| {
+            blocked(if requires_sign_in(&error) { BackupObstacle::NeedsCredential } else { BackupObstacle::NoTarget }).because(error)
+        })?;
+        let mut earlier = self.store.restores(name).await?;
+        earlier.retain(|earlier| earlier.into == into);
+        if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
+            return Err(blocked(BackupObstacle::Running));
+        }
+        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup_at;
+        let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
+        if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
+            return Err(blocked(BackupObstacle::NotEmpty));
+        }
+        let (at, about) = (self.clock.now(), json!({ "of": name.to_string(), "backup": backup_at.rfc3339() }));
+        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at).on(&into).because(reason).changing(None, Some(about));
+        let number = self.store.begin_audit(&intent).await?;
+        let begun = Restore {
+            number,
+            backup_at,
+            into,
+            actor: cx.actor.clone(),
+            at,
+            state: BackupState::Running,
+            written: 0,
+            same: 0,
+            different: 0,
+            gaps: RestoreGaps { denied: backup.denied, ..RestoreGaps::default() },
+            has_ledgers: false,
+            target_uid: None,
+        };
+        self.store.note_restore(name, &begun).await?;
+        let (services, actor, name, reason, mut restore) = (self.clone(), cx.clone(), name.clone(), reason.to_owned(), begun.clone());
+        let act = async move {
+            let ended = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
+            services.store.note_restore(&name, &Restore { state: state_after(&ended), at: services.clock.now(), ..restore }).await?;
+            ended
+        };
+        self.carry_out(cx, number, act, |(), now| AuditOutcome::done(now));
+        Ok(begun)
+    }
+
+    /// Returns the targets that hold what one of these restores left unfinished: it was the last to write there, and to the same UID.
+    async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
+        let targets: Vec<String> = restores.iter().map(|restore| restore.into.to_string()).collect();
+        let last = self.store.last_restores_into(&targets).await?;
+        let is_resumable = |restore: &&Restore| {
+            is_unfinished(restore)
+                && last.contains(&restore.number)
+                && self.is_of_present(&restore.into, restore.target_uid.as_deref(), restore.at)
+        };
+        Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
+    }
+
+    /// Ensembles to offer: those that look empty, and those where a restore broke off, unless they refuse Menagerie.
+    pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Result<Vec<String>> {
+        let rights = cx.rights();
+        let resumable = self.resumable_targets(restores).await?;
+        let mut all = self.present.board.statuses();
+        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= OF_AN_EMPTY_ONE) || resumable.contains(&&status.name));
+        all.retain(|status| rights.may(Verb::Admin, &status.name));
+        let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(ToString::to_string);
+        let mut asked = Vec::new();
+        for (index, name) in names.iter().enumerate() {
+            asked.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
+        }
+        let refusals = join_all(asked).await;
+        Ok(names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect())
+    }
+
+    async fn refuses_sign_in(&self, cx: &OpContext, name: &EnsembleName) -> bool {
+        matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
+    }
+}
+
+fn requires_sign_in(error: &Error) -> bool {
+    matches!(error.kind, AppError::EnsembleRefuses { .. })
+}
+
+fn is_unfinished(restore: &Restore) -> bool {
+    restore.state.why().is_some()
+}

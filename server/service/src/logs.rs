@@ -1,0 +1,127 @@
+//! The logs of members, read from Kubernetes when somebody asks. No more than a page of each is held at a time.
+
+mod filter;
+mod source;
+
+use std::{io, time::Duration};
+
+use async_stream::try_stream;
+use futures::{StreamExt, future::join_all, stream};
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::Content;
+use menagerie_kubernetes::READ_LOG;
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Verb,
+    ensemble::{
+        log::LogEntry,
+        log_page::{LogPage, LogQuery},
+    },
+    error::AppError,
+};
+use menagerie_zookeeper::log::known;
+use tokio::time::timeout;
+
+use self::{
+    filter::Filter,
+    source::{FAR, Reader, Source},
+};
+use super::{Services, backup::Download};
+
+/// One slow node does not keep the logs of the others back for longer.
+const PATIENCE: Duration = Duration::from_secs(20);
+/// Bytes of a download that are sent together.
+const PIECE: usize = 64 << 10;
+
+impl Services {
+    /// The newest entries that match.
+    pub async fn read_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
+        cx.authorize(Verb::LogRead, name)?;
+        let (status, filter, read_at) = (self.status_of(name)?, Filter::of(query)?, self.clock.now());
+        let sources = self.log_sources(&status, &query.pod)?;
+        let read = join_all(sources.iter().map(|source| timeout(PATIENCE, source.newest(&filter)))).await;
+        let pods = status.members.iter().map(|member| member.pod.clone()).collect();
+        let mut page = LogPage { ensemble: name.clone(), pods, entries: Vec::new(), has_older: false, unread: Vec::new(), read_at };
+        for (source, read) in sources.iter().zip(read) {
+            match read.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
+                Ok(entries) => page.add(entries),
+                // Kubernetes removes containers that have ended.
+                Err(_) if source.previous => {}
+                Err(error) => page.unread.push((source.member.pod.clone(), error.to_string())),
+            }
+        }
+        for entry in &mut page.entries {
+            entry.known = known(&entry.text);
+        }
+        Ok(page)
+    }
+
+    /// All entries that match as a file, oldest first. Its first lines name the logs that are missing.
+    pub async fn export_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
+        cx.authorize(Verb::LogRead, name)?;
+        let (status, filter) = (self.status_of(name)?, Filter::of(query)?);
+        let sources = self.log_sources(&status, &query.pod)?;
+        let (mut readers, mut missing) = (Vec::new(), Vec::new());
+        for (source, opened) in sources.iter().zip(join_all(sources.iter().map(|source| source.open(&filter, FAR))).await) {
+            match opened {
+                Ok(reader) => readers.push(reader),
+                Err(error) => missing.push(Ok(format!("# {}: {error}\n", source.member.pod).into())),
+            }
+        }
+        Ok(Download {
+            name: format!("{}.log", name.name),
+            bytes: None,
+            content: stream::iter(missing).chain(merged(readers, filter)).boxed(),
+        })
+    }
+
+    /// Only the ensemble's own pods can be named.
+    fn log_sources<'a>(&'a self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
+        let (cluster, namespace) = (self.cluster(&status.name.cluster)?, &status.name.namespace);
+        let refused = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
+        if !cluster.gives(&[READ_LOG], namespace) {
+            return refused(AppError::PanelForbidden { permission: READ_LOG });
+        }
+        let mut sources = Vec::new();
+        for member in status.members.iter().filter(|member| pod.is_empty() || member.pod == pod) {
+            if member.facts.as_ref().is_some_and(|facts| facts.restarts > 0) {
+                sources.push(Source { cluster, namespace, member, previous: true });
+            }
+            if member.facts.is_some() {
+                sources.push(Source { cluster, namespace, member, previous: false });
+            }
+        }
+        let is_known = pod.is_empty() || status.members.iter().any(|member| member.pod == pod);
+        if is_known { Ok(sources) } else { refused(AppError::NoObject { object: format!("Pod {pod}") }) }
+    }
+}
+
+fn merged(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
+    Box::pin(try_stream! {
+        let (mut heads, mut piece) = (vec![None::<LogEntry>; readers.len()], String::new());
+        loop {
+            for (head, reader) in heads.iter_mut().zip(&mut readers) {
+                if head.is_none() {
+                    *head = reader.next(&filter).await?;
+                }
+            }
+            let Some(oldest) = take_oldest(&mut heads) else { break };
+            piece.extend([&oldest.at().rfc3339(), " ", &oldest.pod, " ", &oldest.text, "\n"]);
+            if piece.len() >= PIECE {
+                yield std::mem::take(&mut piece).into();
+            }
+        }
+        yield piece.into();
+    })
+}
+
+/// While a container waits for its restart, Kubernetes gives its log both as the present and as the previous one.
+fn take_oldest(heads: &mut [Option<LogEntry>]) -> Option<LogEntry> {
+    let oldest = heads.iter().flatten().min_by_key(|entry| entry.key())?.clone();
+    for head in heads {
+        head.take_if(|entry| entry.key() == oldest.key());
+    }
+    Some(oldest)
+}

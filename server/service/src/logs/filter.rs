@@ -1,0 +1,52 @@
+//! Which entries are asked for. It sees them with their secrets masked, so a search cannot guess one.
+
+use std::ops::Range;
+
+use menagerie_core::error::Result;
+use menagerie_model::{
+    Timestamp,
+    ensemble::{
+        log::{LogEntry, LogLevel},
+        log_page::LogQuery,
+    },
+};
+use menagerie_zookeeper::log::is_of_probe;
+use regex::bytes::Regex;
+
+use crate::{
+    moment::{moment, wrong},
+    znode::wanted,
+};
+
+/// Lines are read from so many milliseconds earlier, or the end of a stack trace would pass for an entry.
+const LEAD_MS: i64 = 3_000;
+
+pub(super) struct Filter {
+    level: LogLevel,
+    text: Option<Regex>,
+    with_probes: bool,
+    within_ns: Range<i128>,
+    /// From when on lines are needed.
+    pub since: Option<Timestamp>,
+}
+
+impl Filter {
+    pub fn of(query: &LogQuery) -> Result<Self> {
+        let level = LogLevel::ALL.into_iter().find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
+        let (since, before) = (moment("since", &query.since)?, moment("before", &query.before)?);
+        Ok(Self {
+            level: level.ok_or_else(|| wrong("level", "Expected debug, info, warn or error."))?,
+            text: wanted(&query.text),
+            with_probes: query.probes == "true",
+            within_ns: since.map_or(0, |at| at.unix_timestamp_nanos())..before.map_or(i128::MAX, |at| at.unix_timestamp_nanos()),
+            since: since.map(|since| Timestamp::from(since).plus_ms(-LEAD_MS)),
+        })
+    }
+
+    pub fn takes(&self, entry: &LogEntry) -> bool {
+        entry.level >= self.level
+            && self.within_ns.contains(&entry.at_ns.into())
+            && self.text.as_ref().is_none_or(|text| text.is_match(entry.text.as_bytes()))
+            && (self.with_probes || !is_of_probe(&entry.text))
+    }
+}

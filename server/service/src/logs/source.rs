@@ -1,0 +1,78 @@
+//! The log of one container, entry by entry.
+
+use std::{collections::VecDeque, io};
+
+use futures::{
+    StreamExt, TryStreamExt,
+    stream::{BoxStream, Fuse},
+};
+use menagerie_kubernetes::{Cluster, LogPart};
+use menagerie_model::{
+    Member,
+    ensemble::{log::LogEntry, log_page::LogPage},
+};
+use menagerie_zookeeper::log::Entries;
+
+use super::filter::Filter;
+
+/// Lines from the end that mostly fill a page, and those that are read at most.
+const NEAR: u32 = 1_000;
+pub(super) const FAR: u32 = 100_000;
+
+/// A container that has a log.
+pub(super) struct Source<'a> {
+    pub cluster: &'a Cluster,
+    pub namespace: &'a str,
+    pub member: &'a Member,
+    pub previous: bool,
+}
+
+pub(super) struct Reader {
+    lines: Fuse<BoxStream<'static, io::Result<String>>>,
+    entries: Entries,
+    lines_read: u32,
+}
+
+impl Source<'_> {
+    pub async fn open(&self, filter: &Filter, tail: u32) -> io::Result<Reader> {
+        let Member { myid, pod, facts, .. } = self.member;
+        let image = facts.as_ref().and_then(|facts| facts.image.as_deref());
+        let part = LogPart { pod, image, previous: self.previous, tail, since: filter.since };
+        let lines = self.cluster.log_lines(self.namespace, &part).await.map_err(io::Error::other)?;
+        Ok(Reader { lines: lines.fuse(), entries: Entries::of(*myid, pod, self.previous), lines_read: 0 })
+    }
+
+    /// The newest entries that match: one more than a page holds, if there are so many.
+    pub async fn newest(&self, filter: &Filter) -> io::Result<Vec<LogEntry>> {
+        let mut newest = VecDeque::new();
+        for tail in [NEAR, 10 * NEAR, FAR] {
+            newest.clear();
+            let mut reader = self.open(filter, tail).await?;
+            while let Some(entry) = reader.next(filter).await? {
+                if newest.len() > LogPage::SIZE {
+                    newest.pop_front();
+                }
+                newest.push_back(entry);
+            }
+            // Kubernetes counts each piece of a long line, so a full tail may have fewer lines than were asked for.
+            if newest.len() > LogPage::SIZE || reader.lines_read < tail / 2 {
+                break;
+            }
+        }
+        Ok(newest.into())
+    }
+}
+
+impl Reader {
+    /// The next entry that matches.
+    pub async fn next(&mut self, filter: &Filter) -> io::Result<Option<LogEntry>> {
+        while let Some(line) = self.lines.try_next().await? {
+            self.lines_read += 1;
+            tokio::task::consume_budget().await;
+            if let Some(entry) = self.entries.push(&line).filter(|entry| filter.takes(entry)) {
+                return Ok(Some(entry));
+            }
+        }
+        Ok(self.entries.end().filter(|entry| filter.takes(entry)))
+    }
+}

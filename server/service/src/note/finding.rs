@@ -1,0 +1,73 @@
+//! Findings over the fleet, and accepting them: recorded, for a reason, and until a day.
+
+use menagerie_core::{
+    context::OpContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    audit::AuditAction,
+    error::AppError,
+    fleet::findings::{AcceptForm, Acceptance, FindingsPage},
+    timestamp::DAY,
+};
+use menagerie_store::AuditIntent;
+use serde_json::json;
+
+use crate::{Services, access::check::days, operation::checked};
+
+impl Services {
+    /// What is wrong in the part of the fleet that may be seen.
+    pub fn list_findings(&self, cx: &OpContext) -> FindingsPage {
+        let (rights, now) = (cx.rights(), self.clock.now());
+        let statuses = self.visible(&rights.scopes(Verb::View));
+        let accepted = self.notes.accepted.borrow().clone();
+        let counts = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
+        let may = |name: &EnsembleName| rights.may(Verb::Configure, name);
+        let groups = menagerie_state::found::findings(&statuses, counts, may);
+        let seen = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
+        let accepted = seen.map(|accepted| (accepted.clone(), may(&accepted.ensemble))).collect();
+        FindingsPage { groups, accepted, ensembles: statuses.len() as u32, now }
+    }
+
+    /// What was accepted of an ensemble.
+    pub(crate) fn accepted_of(&self, name: &EnsembleName) -> Vec<Acceptance> {
+        let now = self.clock.now();
+        self.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
+    }
+
+    /// Accepts a finding that an ensemble has.
+    pub async fn accept_finding(&self, cx: &OpContext, name: &EnsembleName, form: &AcceptForm) -> Result<()> {
+        cx.authorize(Verb::Configure, name)?;
+        let status = self.status_of(name)?;
+        let has = status.findings.iter().any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
+        if !has {
+            return Err(unknown(&form.kind, "It is no finding of this ensemble that can be accepted."));
+        }
+        let (reason, days) = (checked(&form.reason)?, days(&form.days)?);
+        let now = self.clock.now();
+        let until = now.plus_ms(i64::from(days) * DAY);
+        let accepted =
+            Acceptance { ensemble: name.clone(), kind: form.kind.clone(), reason: reason.to_owned(), by: cx.actor.clone(), until };
+        let after = json!({ "finding": form.kind, "until": until.rfc3339() });
+        let intent = AuditIntent::new(cx, AuditAction::AcceptFinding, now).on(name).because(reason).changing(None, Some(after));
+        self.store.accept_finding(&accepted, &intent).await?;
+        self.refresh_notes().await
+    }
+
+    /// Lets a finding count again.
+    pub async fn reopen_finding(&self, cx: &OpContext, name: &EnsembleName, kind: &str) -> Result<()> {
+        cx.authorize(Verb::Configure, name)?;
+        let before = json!({ "finding": kind });
+        let intent = AuditIntent::new(cx, AuditAction::ReopenFinding, self.clock.now()).on(name).changing(Some(before), None);
+        if !self.store.reopen_finding(name, kind, &intent).await? {
+            return Err(unknown(kind, "It was not accepted."));
+        }
+        self.refresh_notes().await
+    }
+}
+
+fn unknown(kind: &str, why: &str) -> Error {
+    let name = "kind".into();
+    Error::new(AppError::BadParameter { name, why: why.into() }, format!("could not find the finding `{kind}`"))
+}

@@ -1,0 +1,37 @@
+//! What the loss of nodes, zones or pods would cost the ensembles that may be seen. Nodes without such a member are never named.
+
+use std::{collections::HashSet, sync::Arc};
+
+use menagerie_core::context::OpContext;
+use menagerie_model::{
+    EnsembleStatus, Verb,
+    fleet::what_if::{WhatIfPage, WhatIfQuery},
+    kubernetes::node::{CORDONED, Node},
+};
+
+use super::Services;
+
+impl Services {
+    /// The answer, from memory.
+    pub fn what_if(&self, cx: &OpContext, query: &WhatIfQuery) -> WhatIfPage {
+        let known = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
+        let nodes =
+            self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(known).collect()));
+        menagerie_state::what_if::answer(&self.visible(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
+    }
+
+    /// Cordoned nodes with members of these ensembles, by cluster.
+    pub(super) fn cordoned(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
+        let of_cluster = self.clusters.iter().map(|cluster| {
+            let mut nodes = cluster.cordoned();
+            if !nodes.is_empty() {
+                let members = statuses.iter().filter(|status| status.name.cluster == cluster.name()).flat_map(|status| &status.members);
+                let used: HashSet<_> = members.filter_map(|member| member.facts.as_ref()?.node.as_ref()).collect();
+                nodes.retain(|node| used.contains(node));
+            }
+            nodes.sort();
+            (cluster.name().to_owned(), nodes)
+        });
+        of_cluster.filter(|(_, nodes)| !nodes.is_empty()).collect()
+    }
+}

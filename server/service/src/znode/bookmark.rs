@@ -1,0 +1,28 @@
+//! A person's bookmarks in an ensemble. They outlive their znodes: an ephemeral one comes back.
+
+use menagerie_core::{context::OpContext, error::Result};
+use menagerie_model::{EnsembleName, Verb, znode::ZnodePath};
+use tokio::time::timeout;
+
+use super::{PATIENCE, parse};
+use crate::Services;
+
+impl Services {
+    /// Sets a bookmark, or removes it.
+    pub async fn bookmark_znode(&self, cx: &OpContext, name: &EnsembleName, path: &str, is_set: bool) -> Result<()> {
+        let path = parse(path)?;
+        cx.authorize_at(Verb::ZnodeRead, name, &path)?;
+        self.status_of(name)?;
+        Ok(if is_set {
+            self.store.add_bookmark(cx.account(), name, &path).await
+        } else {
+            self.store.remove_bookmark(cx.account(), name, &path).await
+        }?)
+    }
+
+    /// Those that may still be read.
+    pub(super) async fn bookmarks(&self, cx: &OpContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
+        let (all, rights) = (timeout(PATIENCE, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?, cx.rights());
+        Some(all.into_iter().filter(|path| rights.may_at(Verb::ZnodeRead, name, path)).collect())
+    }
+}

@@ -1,0 +1,129 @@
+//! What brings back the state before some writes.
+
+use std::borrow::Cow;
+
+use menagerie_model::znode::{
+    Acl, ZnodePath,
+    change::{NoUndo, ZnodeMode},
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Created, ReadError, Told, Write, quota},
+};
+
+use super::{super::answers_within, Trouble};
+
+/// More writes, or bytes, are not kept.
+pub const MAX_WRITES: usize = 5_000;
+const MAX_BYTES: usize = 4 << 20;
+
+/// For each write, how it is undone.
+pub struct Inverse(Vec<Step>);
+
+enum Step {
+    Write(Write),
+    /// Deleting the znode that the write created, whose `czxid` is known only afterwards.
+    DeleteCreated,
+    /// Keeping a znode that the write created.
+    KeepCreated,
+    /// An ephemeral znode doesn't come back, nor one that a client deleted.
+    Nothing,
+}
+
+impl Inverse {
+    /// Leaves out the write with this index, which wasn't made.
+    pub fn forget(&mut self, index: usize) {
+        if let Some(step) = self.0.get_mut(index) {
+            *step = Step::Nothing;
+        }
+    }
+
+    /// Returns the writes that undo the first `done`, as JSON. `None` if there are none, or a created znode can't be identified.
+    pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
+        let mut created = created.iter();
+        let mut undo = Vec::new();
+        for step in self.0.iter().take(done) {
+            match step {
+                Step::Write(write) => undo.push(Cow::Borrowed(write)),
+                Step::DeleteCreated => {
+                    let Created { path, czxid } = created.next()?;
+                    undo.push(Cow::Owned(Write::Delete { path: path.clone(), version: 0, czxid: Some((*czxid)?) }));
+                }
+                Step::KeepCreated => drop(created.next()),
+                Step::Nothing => {}
+            }
+        }
+        undo.reverse();
+        if undo.is_empty() { None } else { serde_json::to_string(&undo).ok() }
+    }
+}
+
+/// Reads what undoes these writes, or says why it can't be kept. Sizes are checked before any data is read.
+pub(crate) async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
+    if writes.len() > MAX_WRITES {
+        return Ok(Err(NoUndo::TooLarge));
+    }
+    let overwritten = writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
+    let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();
+    let size = |told: Told| if let Told::Stat(stat) = told { stat.data_length.unsigned_abs() as usize } else { 0 };
+    if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
+        return Ok(Err(NoUndo::TooLarge));
+    }
+    let step_bytes = |step: &Step| if let Step::Write(write) = step { write.bytes() } else { 0 };
+    let steps = match answers_within(writes.iter().map(|write| step_unless_gone(session, write)).collect(), MAX_BYTES, step_bytes).await {
+        Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
+        steps => steps?,
+    };
+    let bytes: usize = steps.iter().map(step_bytes).sum();
+    Ok(if bytes > MAX_BYTES {
+        Err(NoUndo::TooLarge)
+    } else if !steps.is_empty() && steps.iter().all(|step| matches!(step, Step::Nothing)) {
+        Err(NoUndo::Ephemeral)
+    } else {
+        Ok(Inverse(steps))
+    })
+}
+
+async fn step_unless_gone(session: &Session, write: &Write) -> Result<Step, ReadError> {
+    match step(session, write).await {
+        Err(ReadError::NoNode) if matches!(write, Write::Delete { .. }) => Ok(Step::Nothing),
+        step => step,
+    }
+}
+
+async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
+    let path = write.path().clone();
+    let undo = match write {
+        // The way to a quota stays: others may be kept there by now.
+        Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
+        Write::Create { .. } => return Ok(Step::DeleteCreated),
+        Write::Set { version, .. } => {
+            let (data, stat) = session.data_and_stat(&path).await?;
+            Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid) }
+        }
+        Write::Acl { version, czxid, .. } => {
+            Write::Acl { acl: whole_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
+        }
+        Write::Delete { .. } => {
+            let (data, stat) = session.data_and_stat(&path).await?;
+            if stat.is_ephemeral() {
+                return Ok(Step::Nothing);
+            }
+            Write::Create {
+                acl: whole_acl(session, &path).await?,
+                path,
+                data,
+                mode: ZnodeMode::Persistent,
+                ttl_s: None,
+                sequence: Some(stat.sequence()).filter(|next| *next > 0),
+            }
+        }
+    };
+    Ok(Step::Write(undo))
+}
+
+/// Hidden digests count as a refusal.
+async fn whole_acl(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
+    let acl = session.acl(path).await?;
+    if acl.iter().any(Acl::is_masked) { Err(ReadError::NoAuth) } else { Ok(acl) }
+}

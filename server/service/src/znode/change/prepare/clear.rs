@@ -1,0 +1,94 @@
+//! One batch of the children of a parent, which may have too many for a single change.
+
+use menagerie_model::{
+    Zxid,
+    znode::{
+        ZnodePath,
+        change::{Cleared, ZnodeObstacle},
+    },
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Missed, ReadError, Step, Walk, Write},
+};
+
+use super::{MOST, Trouble, tree::MAX_PATH_BYTES};
+
+/// A child with everything below it.
+#[derive(Default)]
+struct Branch {
+    /// Parents first.
+    deletes: Vec<Write>,
+    path_bytes: usize,
+    is_skipped: bool,
+}
+
+impl Branch {
+    fn add(&mut self, step: Step) {
+        match step {
+            Step::Found(found)
+                if !self.is_skipped && !found.stat.is_ephemeral() && self.deletes.len() < MOST && self.path_bytes < MAX_PATH_BYTES =>
+            {
+                self.path_bytes += found.path.as_str().len();
+                self.deletes.push(Write::Delete { path: found.path, version: found.stat.version, czxid: Some(found.stat.czxid) });
+            }
+            _ => *self = Self { is_skipped: true, ..Self::default() },
+        }
+    }
+}
+
+/// Returns the deletes of the first `limit` children by name, except those created after `newest`.
+pub(crate) async fn batch(
+    session: &Session,
+    parent: &ZnodePath,
+    limit: u32,
+    newest: Option<Zxid>,
+) -> Result<(Vec<Write>, Cleared), Trouble> {
+    let mut walk = Walk::from(parent);
+    let children = match walk.next(session).await? {
+        Some(Step::Found(found)) => u64::from(found.stat.num_children.unsigned_abs()),
+        Some(Step::Denied(path)) => return Err(Trouble::Denied(path)),
+        None => return Err(ReadError::NoNode.into()),
+    };
+    let child_depth = parent.depth() + 1;
+    let (mut writes, mut path_bytes, mut cleared) = (Vec::new(), 0, Cleared::default());
+    let mut next = walk.next(session).await?;
+    while let Some(child) = next.take() {
+        let is_new = matches!(&child, Step::Found(found) if newest.is_some_and(|newest| found.stat.czxid > newest));
+        let mut branch = Branch { is_skipped: is_new, ..Branch::default() };
+        branch.add(child);
+        while let Some(step) = walk.next(session).await? {
+            if step.path().depth() == child_depth {
+                next = Some(step);
+                break;
+            }
+            branch.add(step);
+        }
+        if branch.is_skipped {
+            cleared.skipped += 1;
+            continue;
+        }
+        let is_too_large = writes.len() + branch.deletes.len() > MOST || path_bytes + branch.path_bytes > MAX_PATH_BYTES;
+        let is_full = cleared.deleted == u64::from(limit) || (is_too_large && !writes.is_empty());
+        if is_full {
+            cleared.remaining = children.saturating_sub(cleared.deleted + cleared.skipped).max(1);
+            break;
+        }
+        cleared.deleted += 1;
+        path_bytes += branch.path_bytes;
+        writes.extend(branch.deletes.into_iter().rev());
+    }
+    if writes.is_empty() {
+        return Err(Trouble::blocked(parent, ZnodeObstacle::NothingToClear { skipped: cleared.skipped }));
+    }
+    Ok((writes, cleared))
+}
+
+/// Corrects the counts of a batch for the children that clients deleted or changed in the meantime.
+pub fn without_missed(mut cleared: Cleared, parent: &ZnodePath, deletes: &[Write], missed: &[Missed]) -> Cleared {
+    for child in missed.iter().filter(|missed| deletes[missed.index].path().depth() == parent.depth() + 1) {
+        cleared.deleted -= 1;
+        cleared.skipped += u64::from(!child.is_gone);
+    }
+    cleared
+}

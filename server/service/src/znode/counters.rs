@@ -1,0 +1,90 @@
+//! Carries sequence counters over to new znodes. Programs such as ClickHouse, Kafka and BookKeeper break if a number is used twice.
+
+use std::collections::HashMap;
+
+use menagerie_model::{EnsembleName, znode::ZnodePath};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Counter, Found, Write},
+};
+
+use super::Trouble;
+use crate::Services;
+
+/// The steps that one request may take, over all parents. Each is two operations of the ensemble.
+pub const MAX_STEPS: u32 = 200_000;
+/// The size of a transaction of steps.
+const TRANSACTION_BYTES: usize = 100_000;
+
+/// Takes steps from a budget; `false` if it lacks them.
+fn spend(budget: &mut u32, steps: u32) -> bool {
+    let is_affordable = steps <= *budget;
+    if is_affordable {
+        *budget -= steps;
+    }
+    is_affordable
+}
+
+/// Returns the parents that one request can't advance by their steps.
+pub fn unaffordable<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
+    let mut budget = MAX_STEPS;
+    steps.into_iter().filter(|(_, steps)| !spend(&mut budget, *steps)).map(|(parent, _)| parent.clone()).collect()
+}
+
+/// Returns the parents whose counters a copy of this tree would lose.
+pub fn lost_by_copy(tree: &[Found]) -> Vec<ZnodePath> {
+    unaffordable(tree.iter().map(|found| (&found.path, found.stat.sequence().saturating_sub(found.stat.num_children.unsigned_abs()))))
+}
+
+/// Returns the counters that writes give the znodes that they create.
+pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
+    writes.iter().filter_map(|write| match write {
+        Write::Create { path, sequence: Some(next @ 1..), .. } => Some(Counter { parent: path.clone(), next: *next }),
+        _ => None,
+    })
+}
+
+/// Returns the steps that each counter will lack once the writes are made.
+pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, Trouble> {
+    let mut children: HashMap<ZnodePath, u32> = HashMap::new();
+    for parent in writes.iter().filter(|write| matches!(write, Write::Create { .. })).filter_map(|write| write.path().parent()) {
+        *children.entry(parent).or_default() += 1;
+    }
+    let missing = counters.iter().zip(session.missing_steps(counters).await?);
+    Ok(missing.map(|(counter, steps)| steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))).collect())
+}
+
+impl Services {
+    /// Advances counters as far as the budget of steps goes, and returns the parents that stay behind.
+    ///
+    /// After a lost connection all that weren't verified count as behind: the znodes themselves are written by then.
+    pub(super) async fn advance_counters(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        counters: &[Counter],
+        budget: &mut u32,
+    ) -> Vec<ZnodePath> {
+        let missing = session.missing_steps(counters).await.unwrap_or_else(|_| vec![u32::MAX; counters.len()]);
+        let mut is_connected = true;
+        let mut behind = Vec::new();
+        for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
+            if is_connected && spend(budget, steps) {
+                match self.advance(name, session, counter, steps).await {
+                    Ok(true) => continue,
+                    Ok(false) => {}
+                    Err(_) => is_connected = false,
+                }
+            }
+            behind.push(counter.parent.clone());
+        }
+        behind
+    }
+
+    async fn advance(&self, name: &EnsembleName, session: &Session, counter: &Counter, steps: u32) -> Result<bool, Trouble> {
+        if steps > 1_000 {
+            self.learn_limit(name, session, TRANSACTION_BYTES).await?;
+        }
+        Ok(session.advance(counter, steps).await?)
+    }
+}

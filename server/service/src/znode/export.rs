@@ -1,0 +1,97 @@
+//! A tree on its way out, piece by piece and by one walk. A member that restarts meanwhile does not end it.
+
+use std::time::Duration;
+
+use menagerie_core::{context::OpContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Rights,
+    znode::{Acl, ZnodePath},
+};
+use menagerie_zookeeper::znodes::Walk;
+use tokio::time::sleep;
+
+use super::{
+    Trouble, is_of_user, parse, parse_cursor,
+    piece::{Piece, Record, piece},
+    route::{OF_BACKUPS, everywhere},
+};
+use crate::Services;
+
+/// How often a piece is tried, and the time between two tries.
+const TRIES: u8 = 5;
+const AGAIN: Duration = Duration::from_secs(3);
+
+/// An export, as far as it has come.
+pub struct Export {
+    name: EnsembleName,
+    root: ZnodePath,
+    walk: Option<Walk>,
+    last: Option<ZnodePath>,
+    has_ended: bool,
+}
+
+impl Services {
+    /// Begins an export at a znode, or goes on with one after a path.
+    pub async fn export_znodes(&self, cx: &OpContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
+        let root = parse(from)?;
+        cx.authorize_at(Verb::ZnodeRead, name, &root)?;
+        self.status_of(name)?;
+        let last = if after.is_empty() { None } else { Some(parse_cursor(after)?) };
+        // A mistyped path must not pass for an empty tree.
+        self.session_of(cx, name, &root).await?.stat(&root).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
+        Ok(Export { root, last, ..Export::of(name.clone()) })
+    }
+}
+
+impl Export {
+    /// Of a whole ensemble.
+    pub(crate) fn of(name: EnsembleName) -> Self {
+        Self { name, root: ZnodePath::root(), walk: None, last: None, has_ended: false }
+    }
+
+    /// The next znodes for somebody who still may read them; nothing behind the end. Digests are told to those who could change them.
+    pub async fn next(&mut self, services: &Services, cx: &OpContext) -> Result<Option<Vec<Record>>> {
+        cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
+        let Some(piece) = self.piece(services, &cx.rights()).await? else { return Ok(None) };
+        match piece.denied.into_iter().next() {
+            Some(path) => Err(Trouble::Denied(path).into_error(&self.name, &self.root)),
+            None => Ok(Some(piece.records)),
+        }
+    }
+
+    /// The next piece of a backup, with whatever any credential opens.
+    pub(crate) async fn next_of_backup(&mut self, services: &Services) -> Result<Option<Piece>> {
+        self.piece(services, &everywhere(OF_BACKUPS)).await
+    }
+
+    async fn piece(&mut self, services: &Services, rights: &Rights) -> Result<Option<Piece>> {
+        if self.has_ended {
+            return Ok(None);
+        }
+        for _ in 1..TRIES {
+            match self.read(services, rights).await {
+                Ok(piece) => return Ok(Some(piece)),
+                Err(_) => sleep(AGAIN).await,
+            }
+        }
+        self.read(services, rights).await.map(Some).map_err(|trouble| trouble.into_error(&self.name, &self.root))
+    }
+
+    /// What a piece had read before it failed is read again: the walk goes on behind the last znode that was handed out.
+    async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Piece, Trouble> {
+        let session = services.session_for(rights, &self.name, &self.root).await?;
+        let mut walk = match self.walk.take() {
+            Some(walk) => walk,
+            None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
+        };
+        let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
+        let shared_users = services.users_of_wider_credentials(rights, &self.name);
+        let is_hidden = |entry: &Acl| !may_write || is_of_user(entry, &shared_users);
+        let piece = piece(&session, &mut walk, &is_hidden).await?;
+        self.walk = (!piece.is_cut).then_some(walk);
+        self.has_ended = piece.next.is_none();
+        self.last.clone_from(&piece.next);
+        Ok(piece)
+    }
+}

@@ -1,0 +1,186 @@
+//! The tree opened along a path: one page of children for each znode from the root to the selected one.
+
+use std::{collections::BTreeSet, ops::Range, sync::Arc};
+
+use futures::future::try_join_all;
+use menagerie_model::{
+    EnsembleName,
+    znode::{CHILDREN_PAGE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
+};
+use menagerie_zookeeper::{
+    name_list::NameList,
+    session::Session,
+    znodes::{MAX_SHOWN_NAME_BYTES, ReadError, Told},
+};
+
+use crate::Services;
+
+const PAGE: usize = CHILDREN_PAGE as usize;
+/// Children of a znode that are listed at most: the list comes whole, in one answer of about 30 bytes a child.
+const LONGEST_LIST: i32 = 500_000;
+/// The memory for the names of all levels. The selected znode gets its share first, then its parent, and so on.
+const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
+/// The paths of the children that are shown, which are copied into requests and links. A page below the longest path fits.
+const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
+
+/// Reads every level. `stats` are those of `ancestry`, just read; `reach` are the paths below which whoever asks may read.
+pub(crate) async fn read(
+    services: &Services,
+    name: &EnsembleName,
+    session: &Session,
+    (ancestry, stats, reach): (&[ZnodePath], &[Told], &[ZnodePath]),
+    query: &ZnodeQuery,
+) -> Result<Vec<ChildrenPage>, ReadError> {
+    let mut free_bytes = MAX_NAME_BYTES;
+    let mut free_path_bytes = MAX_SHOWN_PATH_BYTES;
+    let mut levels = Vec::with_capacity(ancestry.len());
+    for (depth, (path, stat)) in ancestry.iter().zip(stats).enumerate().rev() {
+        levels.push(match stat {
+            _ if !reach.iter().any(|own| own.holds(path)) => Level::Complete(passage(path, reach)),
+            Told::Denied | Told::Gone => Level::Complete(closed(path, 0)),
+            Told::Stat(stat) => match list(services, name, session, path, stat, free_bytes).await? {
+                None => Level::Complete(closed(path, stat.num_children.unsigned_abs())),
+                Some(names) => {
+                    free_bytes -= names.memory_bytes();
+                    let next = ancestry.get(depth + 1);
+                    let shown = next.map_or_else(|| Shown::asked(&names, query), |next| Shown::around(&names, next.name()));
+                    let path_bytes: usize = shown.names.iter().map(|child| path.as_str().len() + child.len()).sum();
+                    if path_bytes <= free_path_bytes {
+                        free_path_bytes -= path_bytes;
+                        Level::Listed(path, shown)
+                    } else {
+                        Level::Complete(closed(path, shown.total))
+                    }
+                }
+            },
+        });
+    }
+    let pages = levels.into_iter().rev().map(async |level| match level {
+        Level::Complete(page) => Ok(page),
+        Level::Listed(path, Shown { names, total, offset }) => {
+            Ok(ChildrenPage { path: path.clone(), children: session.children(path, &names).await?, total, offset })
+        }
+    });
+    try_join_all(pages.collect::<Vec<_>>()).await
+}
+
+enum Level<'a> {
+    Complete(ChildrenPage),
+    /// The stats of its children are still to be read.
+    Listed(&'a ZnodePath, Shown),
+}
+
+/// Returns `None` if the list is too long, or an ACL hides it.
+async fn list(
+    services: &Services,
+    name: &EnsembleName,
+    session: &Session,
+    path: &ZnodePath,
+    stat: &Stat,
+    free_bytes: usize,
+) -> Result<Option<Arc<NameList>>, ReadError> {
+    if stat.num_children > LONGEST_LIST {
+        return Ok(None);
+    }
+    match services.browsing.names.get(name, session, path, stat, free_bytes.min(MAX_SHOWN_NAME_BYTES)).await {
+        Err(ReadError::NoAuth) => Ok(None),
+        listed => listed,
+    }
+}
+
+/// A level that one may only pass: of its children only those on the way to what may be read.
+fn passage(path: &ZnodePath, reach: &[ZnodePath]) -> ChildrenPage {
+    let on_the_way = |own: &ZnodePath| own.ancestry().into_iter().find(|step| step.parent().as_ref() == Some(path));
+    let names: BTreeSet<String> = reach.iter().filter_map(on_the_way).map(|step| step.name().to_owned()).collect();
+    let children: Vec<Child> = names.into_iter().map(|name| Child { name, num_children: None, ephemeral: false }).collect();
+    ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0 }
+}
+
+/// A level whose children may not be listed; their number is told where the stat is.
+fn closed(path: &ZnodePath, total: u32) -> ChildrenPage {
+    ChildrenPage { path: path.clone(), children: vec![], total, offset: 0 }
+}
+
+/// The names on a page.
+#[derive(Debug, PartialEq)]
+struct Shown {
+    names: Vec<String>,
+    total: u32,
+    offset: u32,
+}
+
+impl Shown {
+    /// The page that the URL asks for, of those that start with its prefix. Junk asks for the first.
+    fn asked(sorted: &NameList, query: &ZnodeQuery) -> Self {
+        let prefix = query.prefix.as_str();
+        let matching =
+            sorted.partition_point(|name| name < prefix)..sorted.partition_point(|name| name < prefix || name.starts_with(prefix));
+        let offset = query.offset.parse().ok().filter(|offset| *offset < matching.len());
+        Self::page(sorted, matching, offset.unwrap_or(0))
+    }
+
+    /// The page with a child, so that the tree does not break off on its way down.
+    fn around(sorted: &NameList, child: &str) -> Self {
+        let index = sorted.partition_point(|name| name < child).min(sorted.len().saturating_sub(1));
+        Self::page(sorted, 0..sorted.len(), index / PAGE * PAGE)
+    }
+
+    fn page(sorted: &NameList, matching: Range<usize>, offset: usize) -> Self {
+        let names = sorted.range(matching.start + offset..matching.end).take(PAGE).map(str::to_owned).collect();
+        Self { names, total: matching.len() as u32, offset: offset as u32 }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names() -> NameList {
+        (0..20_000).map(|n| format!("n-{n:05}")).collect()
+    }
+
+    fn asked(names: &NameList, offset: &str, prefix: &str) -> (Option<String>, usize, u32, u32) {
+        let query = ZnodeQuery { offset: offset.into(), prefix: prefix.into(), ..ZnodeQuery::default() };
+        let shown = Shown::asked(names, &query);
+        (shown.names.first().cloned(), shown.names.len(), shown.total, shown.offset)
+    }
+
+    #[test]
+    fn pages_follow_each_other_and_the_last_is_shorter() {
+        let names = names();
+        assert_eq!(asked(&names, "", ""), (Some("n-00000".into()), 200, 20_000, 0));
+        assert_eq!(asked(&names, "200", ""), (Some("n-00200".into()), 200, 20_000, 200));
+        assert_eq!(asked(&names, "19950", ""), (Some("n-19950".into()), 50, 20_000, 19_950));
+    }
+
+    #[test]
+    fn a_prefix_counts_only_its_own() {
+        let names = names();
+        assert_eq!(asked(&names, "", "n-1234"), (Some("n-12340".into()), 10, 10, 0));
+        assert_eq!(asked(&names, "", "zz"), (None, 0, 0, 0));
+    }
+
+    #[test]
+    fn an_offset_that_is_junk_or_beyond_the_end_is_the_first_page() {
+        let names = names();
+        for junk in ["-1", "many", "99999999", "99999999999999999999999"] {
+            assert_eq!(asked(&names, junk, "").3, 0, "{junk}");
+        }
+    }
+
+    #[test]
+    fn above_what_may_be_read_only_the_way_there_is_shown() {
+        let path = |text: &str| ZnodePath::parse(text).unwrap();
+        let reach = ["/app/a", "/app/b/c", "/config"].map(path);
+        let names = |at: &str| passage(&path(at), &reach).children.into_iter().map(|child| child.name).collect::<Vec<_>>();
+        assert_eq!((names("/"), names("/app")), (vec!["app".to_owned(), "config".into()], vec!["a".to_owned(), "b".into()]));
+    }
+
+    #[test]
+    fn levels_above_show_the_page_with_the_child_on_the_way() {
+        let names = names();
+        let shown = Shown::around(&names, "n-15007");
+        assert_eq!((shown.offset, shown.names.contains(&"n-15007".to_owned())), (15_000, true));
+        assert_eq!(Shown::around(&NameList::default(), "x").names.len(), 0);
+    }
+}

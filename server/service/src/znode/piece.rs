@@ -1,0 +1,165 @@
+//! Znodes as they leave an ensemble, a piece of a walk at a time: those that can come back, without ephemeral ones and what ZooKeeper keeps for itself.
+
+use std::borrow::Cow;
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeDeed};
+use menagerie_zookeeper::{
+    decoded::readable,
+    session::Session,
+    znodes::{Counter, Found, ReadError, Step, Walk},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, mask_digests};
+
+/// Znodes and bytes of a piece.
+const MOST: usize = 500;
+const MOST_BYTES: usize = 1 << 20;
+const MAX_ACL_BYTES: usize = 4 << 20;
+
+/// A znode as it is taken along.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Record {
+    pub path: ZnodePath,
+    /// `None` for null.
+    pub data: Option<Vec<u8>>,
+    /// Whether empty data may have been null: older exports, and those of other tools, don't say.
+    pub may_be_null: bool,
+    /// Whether it is only there as a parent, so that an existing znode keeps its data.
+    pub keeps_data: bool,
+    pub acl: Vec<Acl>,
+    /// The number of its next sequential child; 0 also if that is unknown.
+    pub sequence: u32,
+}
+
+impl Record {
+    /// Builds a record from the fields of a line. `null` counts only if there are no bytes.
+    pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
+        let may_be_null = bytes.is_empty() && null.is_none();
+        let is_null = bytes.is_empty() && null == Some(true);
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0 }
+    }
+
+    /// Returns the data, null as empty.
+    pub fn bytes(&self) -> &[u8] {
+        self.data.as_deref().unwrap_or_default()
+    }
+
+    /// Whether its ACL lacks digests, so that it can't be created as it was.
+    pub fn has_hidden_digests(&self) -> bool {
+        self.acl.iter().any(Acl::is_masked)
+    }
+
+    /// Returns its sequence counter, unless that is 0.
+    pub fn counter(&self) -> Option<Counter> {
+        (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
+    }
+
+    /// Whether a znode with this data is as the record says.
+    pub fn has_data(&self, data: Option<&[u8]>) -> bool {
+        self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
+    }
+
+    /// As a line of a file, which says data as text where it is text.
+    pub fn line(&self) -> String {
+        // As text a control character takes six bytes, and a megabyte of them would be more than an import accepts.
+        let text = readable(self.bytes());
+        let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
+        let line = Line {
+            path: self.path.as_str().into(),
+            text: text.map(Cow::from),
+            base64,
+            null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
+            sequence: (self.sequence > 0).then_some(self.sequence),
+            acl: self.acl.iter().map(ToString::to_string).collect(),
+        };
+        serde_json::to_string(&line).unwrap_or_default() + "\n"
+    }
+
+    /// From a line that was written here; nothing where it is damaged.
+    pub fn of_line(line: &[u8]) -> Option<Self> {
+        let Line { path, text, base64, null, acl, sequence } = serde_json::from_slice(line).ok()?;
+        let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
+        let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
+        Some(Self { sequence: sequence.unwrap_or(0), ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+struct Line<'a> {
+    path: Cow<'a, str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<Cow<'a, str>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    base64: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    null: Option<bool>,
+    acl: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sequence: Option<u32>,
+}
+
+/// A piece of a walk.
+#[derive(Debug, Default)]
+pub struct Piece {
+    pub records: Vec<Record>,
+    /// What an ACL keeps back.
+    pub denied: Vec<ZnodePath>,
+    /// Behind which path to go on; nothing at the end.
+    pub next: Option<ZnodePath>,
+    /// Whether large ACLs ended it early. The walk is then beyond `next`, and must be resumed there.
+    pub is_cut: bool,
+}
+
+/// Reads the next piece, with the digests masked that `is_hidden` selects.
+pub(super) async fn piece(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Piece, Trouble> {
+    let (mut found, mut bytes, mut piece) = (Vec::new(), 0, Piece::default());
+    piece.denied.extend(walk.denied_ancestor.take());
+    while let Some(step) = walk.next(session).await? {
+        match step {
+            Step::Denied(path) if is_kept_from(ZnodeDeed::Write, &path) => {}
+            Step::Denied(path) => {
+                bytes += path.as_str().len();
+                piece.denied.push(path.clone());
+                if piece.denied.len() >= MOST || bytes >= MOST_BYTES {
+                    piece.next = Some(path);
+                    break;
+                }
+            }
+            Step::Found(one) if one.stat.is_ephemeral() || is_kept_from(ZnodeDeed::Write, &one.path) => {}
+            Step::Found(one) => {
+                let path = one.path.clone();
+                bytes += path.as_str().len() + one.bytes().len();
+                // A piece rather ends at a leaf: by then the children of all its parents have been listed.
+                let slack = if one.stat.num_children > 0 { 8 } else { 1 };
+                found.push(one);
+                if found.len() >= slack * MOST || bytes >= slack * MOST_BYTES {
+                    piece.next = Some(path);
+                    break;
+                }
+            }
+        }
+    }
+    let found_count = found.len();
+    let asked: Vec<_> = found.into_iter().map(|found| record(session, found, is_hidden)).collect();
+    let records = answers_within(asked, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
+    piece.is_cut = records.len() < found_count;
+    piece.records = records.into_iter().flatten().collect();
+    if let Some(last) = piece.records.last().filter(|_| piece.is_cut) {
+        piece.denied.retain(|denied| in_order(denied.as_str(), last.path.as_str()).is_lt());
+        piece.next = Some(last.path.clone());
+    }
+    Ok(piece)
+}
+
+/// Nothing where the znode has gone since it was found.
+async fn record(session: &Session, found: Found, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, Trouble> {
+    // Read after the children were listed, so the counter is above the number of each of them.
+    let (acl, stat) = match session.acl_and_stat(&found.path).await {
+        Err(ReadError::NoNode) => return Ok(None),
+        acl => acl?,
+    };
+    let acl = mask_digests(acl, is_hidden);
+    Ok(Some(Record { path: found.path, data: found.data, may_be_null: false, keeps_data: false, acl, sequence: stat.sequence() }))
+}

@@ -1,0 +1,96 @@
+//! Locks and elections. Clients queue up with ephemeral children whose names end in ZooKeeper's ten digits, and the lowest number is first. The recipes that are
+//! used most are known by those names; of all others nothing is said.
+
+use std::collections::BTreeSet;
+
+use menagerie_core::context::OpContext;
+use menagerie_model::{
+    EnsembleName,
+    znode::{
+        ZnodePath,
+        page::{Queue, QueueKind, QueuePlace, ZnodePage},
+    },
+};
+use menagerie_zookeeper::znodes::{MAX_SHOWN_NAME_BYTES, Told};
+
+use crate::Services;
+
+/// What stands before the digits: Curator's locks (its LeaderSelector has one, too), its LeaderLatch, kazoo's locks and elections, Solr's elections.
+const RECIPES: [(&str, QueueKind); 4] =
+    [("-lock-", QueueKind::Lock), ("-latch-", QueueKind::Election), ("__lock__", QueueKind::Lock), ("-n_", QueueKind::Election)];
+const DIGITS: usize = 10;
+/// Places that are shown.
+const SHOWN: usize = 10;
+
+impl Services {
+    /// Who holds what a znode is for, and who waits; nothing where it is no lock and no election.
+    pub(super) async fn queue(&self, cx: &OpContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
+        place(&page.levels.last()?.children.first()?.name)?;
+        let session = self.session(cx, name, &page.path).await.ok()?;
+        let names = self.browsing.names.get(name, &session, &page.path, &page.stat, MAX_SHOWN_NAME_BYTES).await.ok()??;
+        let (kind, order) = first_in_order(names.iter())?;
+        let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
+        let stats = session.stats(&first).await.ok()?;
+        let mut places = Vec::with_capacity(first.len());
+        for (path, told) in first.into_iter().zip(stats) {
+            // Who left meanwhile waits no more.
+            let Told::Stat(stat) = told else { continue };
+            places.push(QueuePlace { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
+        }
+        self.name_clients(cx, name, &mut places).await;
+        Some(Queue { kind, places, total: names.len() as u64 })
+    }
+}
+
+/// Returns the names with the lowest numbers, if all names are places in one queue.
+fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind, Vec<&'a str>)> {
+    let (mut queue_kind, mut first) = (None, BTreeSet::new());
+    for name in names {
+        let (kind, number) = place(name)?;
+        if *queue_kind.get_or_insert(kind) != kind {
+            return None;
+        }
+        first.insert((number, name));
+        if first.len() > SHOWN {
+            first.pop_last();
+        }
+    }
+    Some((queue_kind?, first.into_iter().map(|(_, name)| name).collect()))
+}
+
+fn place(name: &str) -> Option<(QueueKind, u32)> {
+    let (before, digits) = name.split_at_checked(name.len().checked_sub(DIGITS)?)?;
+    let number = Some(digits).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()?;
+    RECIPES.into_iter().find(|(recipe, _)| before.ends_with(recipe)).map(|(_, kind)| (kind, number))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ordered(names: &[&str]) -> Option<(QueueKind, Vec<String>)> {
+        first_in_order(names.iter().copied()).map(|(kind, order)| (kind, order.into_iter().map(str::to_owned).collect()))
+    }
+
+    #[test]
+    fn the_lowest_number_is_first_whatever_stands_before_it() {
+        let curator = ["_c_1f-latch-0000000012", "_c_9a-latch-0000000003"];
+        assert_eq!(ordered(&curator), Some((QueueKind::Election, vec![curator[1].into(), curator[0].into()])));
+        assert_eq!(ordered(&["f00d__lock__0000000000"]).unwrap().0, QueueKind::Lock);
+        assert_eq!(ordered(&["72057594-10.0.0.1:8983_solr-n_0000000001"]).unwrap().0, QueueKind::Election);
+    }
+
+    #[test]
+    fn what_is_no_queue_is_taken_for_none() {
+        let others: [&[&str]; 6] = [
+            &[],
+            &["orders"],
+            &["isr_change_notification_0000000001"],
+            &["_c_1-lock-0000000001", "config"],
+            // Readers hold a lock together.
+            &["a__lock__0000000001", "b__rlock__0000000002"],
+            &["größe-lock-00000000ü"],
+        ];
+        others.iter().for_each(|names| assert_eq!(ordered(names), None, "{names:?}"));
+    }
+}

@@ -1,0 +1,73 @@
+//! Whether there is a way in by TLS, and by which port: the only one where members take no client without, or the one beside it for whoever has a certificate
+//! to show.
+
+use std::sync::Arc;
+
+use menagerie_kubernetes::Tls;
+use menagerie_model::{
+    EnsembleName, Member,
+    access::{Scheme, TlsFault},
+};
+use menagerie_store::Sealed;
+use menagerie_zookeeper::{certificates, certificates::Certificates};
+use rustls::ClientConfig;
+use secrecy::ExposeSecret;
+
+use crate::Services;
+
+/// How an ensemble is reached by TLS, where it is.
+#[derive(Default)]
+pub(super) struct ByTls {
+    way: Option<(u16, Tls)>,
+    /// Whether there is no other.
+    is_only: bool,
+    /// Whether the session sends passwords.
+    has_passwords: bool,
+}
+
+impl ByTls {
+    pub(super) const fn is_used(&self) -> bool {
+        self.way.is_some()
+    }
+
+    /// The ways to a member, in order; nothing stands for the one without TLS. Passwords never fall back to it, or whoever can break TLS could read them.
+    pub(super) fn ways(&self) -> Vec<Option<(u16, Tls)>> {
+        let plain = (!(self.is_only || self.is_used() && self.has_passwords)).then_some(None);
+        self.way.clone().map(Some).into_iter().chain(plain).collect()
+    }
+
+    /// Why it did not lead in, where it did not.
+    pub(super) fn fault(&self) -> Option<TlsFault> {
+        let trouble = self.way.as_ref().and_then(|(_, tls)| tls.trouble());
+        trouble.and_then(|error| certificates::fault(&error)).or((self.is_only && self.way.is_none()).then_some(TlsFault::NoCertificates))
+    }
+}
+
+impl Services {
+    pub(super) fn by_tls(&self, name: &EnsembleName, own: &[&Sealed]) -> ByTls {
+        let Some(observed) = self.present.observed(name) else { return ByTls::default() };
+        let row = self.present.board.find(name);
+        let members = || row.iter().flat_map(|row| &row.status.members);
+        let is_only = members().any(|member| self.is_tls_only(name, member));
+        let found_port = members().find_map(|member| self.present.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
+        let sealed = own.iter().find(|sealed| sealed.credential.scheme == Scheme::Tls);
+        let certificates = sealed.and_then(|sealed| self.credentials.password(sealed));
+        let certificates = certificates.and_then(|text| Certificates::read(text.expose_secret()).ok());
+        let beside = observed.startup.secure_port.filter(|_| certificates.as_ref().is_some_and(|certificates| certificates.signs_in));
+        let port = if is_only { Some(found_port.unwrap_or(observed.client_port)) } else { beside };
+        let has_passwords = own.iter().any(|sealed| sealed.credential.scheme != Scheme::Tls);
+        ByTls { is_only, has_passwords, way: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))) }
+    }
+
+    /// Returns the narrowest stored certificates for an ensemble. A poll reads no znode, so it doesn't matter whom they are for.
+    pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
+        let usable = self.usable_credentials(name);
+        let text = self.credentials.password(usable.iter().rfind(|sealed| sealed.credential.scheme == Scheme::Tls)?)?;
+        Certificates::read(text.expose_secret()).ok().map(|certificates| certificates.config)
+    }
+
+    /// Whether a member takes nobody without TLS, as was tried.
+    pub(super) fn is_tls_only(&self, name: &EnsembleName, member: &Member) -> bool {
+        member.facts.as_ref().is_some_and(|facts| self.present.is_tls_only(name, &member.pod, &facts.uid))
+    }
+}

@@ -1,0 +1,65 @@
+//! A znode's data for a person: decoded first, where a program's format is known.
+
+use menagerie_model::znode::{DataForm, DataFormat, DataView};
+use menagerie_zookeeper::decoded::decoded;
+
+use super::{opened::opened, view};
+
+/// The data in the form asked for, or decoded where none is; JSON and properties, which people edit, open as they are.
+/// A form that the data does not have is replaced by JSON, text or hex.
+pub fn of(path: &str, bytes: &[u8], asked: &str) -> DataView {
+    let opened = opened(bytes);
+    let mut view = view::of(bytes, opened.as_ref(), asked);
+    let inside = opened.as_ref().map_or(bytes, |(_, inside)| inside);
+    if let Some((format, text)) = decoded(path, inside) {
+        view.format = Some(format);
+        view.forms.insert(0, DataForm::Decoded);
+        let is_edited = view.forms.contains(&DataForm::Json) || format == DataFormat::Properties;
+        if (asked.is_empty() && !is_edited) || asked == DataForm::Decoded.key() {
+            (view.form, view.text, view.shown_bytes) = (DataForm::Decoded, text, inside.len() as u64);
+        }
+    }
+    view
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_can_be_decoded_is_and_its_bytes_are_a_click_away() {
+        let counter = 7_u64.to_be_bytes();
+        let view = of("/counter", &counter, "");
+        assert_eq!((view.format, view.form, view.text.as_str()), (Some(DataFormat::Number), DataForm::Decoded, "7\n"));
+        assert_eq!((view.forms, view.shown_bytes), (vec![DataForm::Decoded, DataForm::Hex], 8));
+        assert!(of("/counter", &counter, "hex").text.starts_with("00000000  00 00"));
+    }
+
+    #[test]
+    fn a_form_that_is_asked_for_in_vain_is_never_replaced_by_the_decoded_one() {
+        assert_eq!(of("/counter", &7_u64.to_be_bytes(), "json").form, DataForm::Hex);
+        assert_eq!(of("/time", b"1700000000000", "json").form, DataForm::Text);
+        assert_eq!(of("/config", b"{}", "decoded").form, DataForm::Json);
+    }
+
+    #[test]
+    fn json_and_properties_open_as_they_are_and_are_decoded_on_request() {
+        let controller = &include_bytes!("../../../zookeeper/src/decoded/fixtures/kafka-controller.json")[..];
+        for (path, bytes, form) in [("/controller", controller, DataForm::Json), ("/a.properties", b"a=1", DataForm::Text)] {
+            let view = of(path, bytes, "");
+            assert_eq!((view.form, view.forms[0]), (form, DataForm::Decoded));
+            assert_eq!(of(path, bytes, "decoded").form, DataForm::Decoded);
+        }
+    }
+
+    #[test]
+    fn packed_data_is_decoded_inside() {
+        let mut packed = Vec::new();
+        let mut encoder = snap::write::FrameEncoder::new(&mut packed);
+        std::io::Write::write_all(&mut encoder, b"1700000000000").unwrap();
+        drop(encoder);
+        let view = of("/time", &packed, "");
+        assert_eq!((view.format, view.shown_bytes), (Some(DataFormat::Time), 13));
+        assert_eq!(view.forms, [DataForm::Decoded, DataForm::Text, DataForm::Hex, DataForm::Raw]);
+    }
+}

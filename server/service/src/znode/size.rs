@@ -1,0 +1,43 @@
+//! Checks writes against the ensemble's `jute.maxbuffer` before they are sent. A server would only close the connection.
+
+use menagerie_model::EnsembleName;
+use menagerie_zookeeper::{
+    request_limit::DEFAULT_BYTES,
+    session::{Session, Sessions},
+    znodes::Write,
+};
+
+use super::Trouble;
+use crate::Services;
+
+impl Services {
+    /// Refuses a write that is too large, and learns how large the session's transactions may be.
+    pub(super) async fn check_sizes(&self, name: &EnsembleName, session: &Session, writes: &[Write]) -> Result<(), Trouble> {
+        if let Some(largest) = writes.iter().max_by_key(|write| write.bytes())
+            && !self.accepts(name, session, largest.bytes()).await?
+        {
+            return Err(Trouble::TooLarge { path: largest.path().clone(), bytes: largest.bytes() as u64 });
+        }
+        self.learn_limit(name, session, Write::transaction_bytes(writes)).await
+    }
+
+    /// Finds a size that the ensemble takes: this one, or at least half of its limit.
+    pub(super) async fn learn_limit(&self, name: &EnsembleName, session: &Session, mut bytes: usize) -> Result<(), Trouble> {
+        while !self.accepts(name, session, bytes).await? {
+            bytes /= 2;
+        }
+        Ok(())
+    }
+
+    async fn accepts(&self, name: &EnsembleName, session: &Session, bytes: usize) -> Result<bool, Trouble> {
+        let limit = &session.request_limit;
+        // Most ensembles have the default, and then one try answers for all smaller sizes.
+        for tried in [bytes.max(DEFAULT_BYTES), bytes] {
+            if limit.accepts(bytes).is_none() && limit.accepts(tried).is_none() {
+                let sessions = Sessions::default();
+                limit.try_size(&self.spare_session(&sessions, name, session).await?, tried).await?;
+            }
+        }
+        Ok(limit.accepts(bytes) == Some(true))
+    }
+}

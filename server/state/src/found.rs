@@ -1,0 +1,65 @@
+//! The findings of many ensembles by their kind: the worst first, of equals that which most have.
+
+use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
+
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health,
+    ensemble::finding::Finding,
+    fleet::findings::{FindingGroup, Found, LISTED},
+};
+
+/// The groups, without what does not count.
+pub fn findings(
+    statuses: &[Arc<EnsembleStatus>],
+    counts: impl Fn(&EnsembleName, &Finding) -> bool,
+    can_accept: impl Fn(&EnsembleName) -> bool,
+) -> Vec<FindingGroup> {
+    let mut kinds: BTreeMap<&str, (Health, FindingGroup)> = BTreeMap::new();
+    for status in statuses {
+        let open = status.findings.iter().filter(|finding| is_open(status, finding) && counts(&status.name, finding));
+        for finding in open {
+            let none = || (finding.severity(), FindingGroup { found: Vec::new(), ensembles: 0 });
+            let (severity, group) = kinds.entry(finding.kind()).or_insert_with(none);
+            *severity = (*severity).min(finding.severity());
+            let is_same = group.found.last().is_some_and(|last| last.ensemble == status.name);
+            group.ensembles += u32::from(!is_same);
+            if group.found.len() < LISTED {
+                let can_accept = finding.can_be_accepted() && can_accept(&status.name);
+                group.found.push(Found { ensemble: status.name.clone(), finding: finding.clone(), can_accept });
+            }
+        }
+    }
+    let mut groups: Vec<_> = kinds.into_values().collect();
+    groups.sort_by_key(|(severity, group)| (*severity, Reverse(group.ensembles)));
+    groups.into_iter().map(|(_, group)| group).collect()
+}
+
+/// An ensemble that was stopped is no fault, nor is what a change costs while it runs.
+fn is_open(status: &EnsembleStatus, finding: &Finding) -> bool {
+    !matches!(finding, Finding::Stopped { .. }) && !status.explains(finding)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensembles::ensemble;
+
+    fn fleet() -> Vec<Arc<EnsembleStatus>> {
+        let three = |name: &str| ensemble(name).voters(3).leader(1);
+        [three("a").down(3), ensemble("b").voters(1).leader(1), ensemble("c").voters(1).leader(1)].map(|one| Arc::new(one.status())).into()
+    }
+
+    #[test]
+    fn the_worst_stands_first_and_says_how_many_have_it() {
+        let groups = findings(&fleet(), |_, _| true, |name| name.name != "c");
+        let told: Vec<_> = groups.iter().map(|group| (group.found[0].finding.kind(), group.ensembles)).collect();
+        assert_eq!(told[0], ("member_down", 1));
+        assert!(told.contains(&("single_member", 2)), "{told:?}");
+        let single = groups.iter().find(|group| group.found[0].finding.kind() == "single_member").unwrap();
+        assert_eq!(single.found.iter().map(|found| found.can_accept).collect::<Vec<_>>(), [true, false]);
+        let down = &groups[0].found[0];
+        assert!(!down.can_accept, "a member that is down is accepted by nobody");
+        let without = findings(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);
+        assert!(without.iter().all(|group| group.found[0].finding.kind() != "single_member"));
+    }
+}

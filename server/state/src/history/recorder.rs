@@ -1,0 +1,82 @@
+//! What is new about one ensemble since it was last looked at.
+
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+
+use menagerie_core::observed::ObservedEnsemble;
+use menagerie_model::{
+    EnsembleStatus, Member, Timestamp,
+    ensemble::{
+        past::{PastMember, PastState},
+        status::KubeEvent,
+    },
+    timestamp::HOUR,
+};
+
+use super::between;
+
+/// What was recorded last.
+#[derive(Debug)]
+pub struct Recorder {
+    state: Option<PastState>,
+    has_looked: bool,
+    /// Kubernetes' events, by a hash.
+    events: Vec<u64>,
+}
+
+impl Recorder {
+    /// Goes on where an earlier one ended.
+    pub const fn after(state: Option<PastState>) -> Self {
+        Self { state, has_looked: false, events: Vec::new() }
+    }
+
+    /// The state, if it is another one. States keep their order when the clock goes back.
+    pub fn new_state(&mut self, status: &EnsembleStatus, observed: &ObservedEnsemble, now: Timestamp) -> Option<PastState> {
+        let (before, is_first) = (self.state.as_ref(), !std::mem::replace(&mut self.has_looked, true));
+        // After a clock that was far ahead, the true time counts for more than the order.
+        let earliest = before.map(|before| before.at.plus_ms(1_000)).filter(|earliest| *earliest < now.plus_ms(HOUR));
+        let state = PastState {
+            at: earliest.map_or(now, |earliest| now.max(earliest)).whole_second(),
+            is_first: false,
+            health: status.health,
+            underway: status.underway,
+            strip: status.strip.clone(),
+            replicas: status.replicas,
+            image: status.image.clone(),
+            template: observed.served.newest.clone(),
+            settings_at: observed.settings_written,
+            members: status.members.iter().map(|member| past(member, before)).collect(),
+            findings: status.findings.clone(),
+        };
+        let is_alike =
+            |before: &PastState| (&before.members, &before.strip, &before.template) == (&state.members, &state.strip, &state.template);
+        if before.is_some_and(is_alike) && between(before, &state).is_empty() {
+            return None;
+        }
+        Some(self.state.insert(PastState { is_first, ..state }).clone())
+    }
+
+    /// Events that were not there before.
+    pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
+        let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.occurrence());
+        let known = std::mem::replace(&mut self.events, status.events.iter().map(hash).collect());
+        status.events.iter().zip(&self.events).filter(|(_, hash)| !known.contains(hash)).map(|(event, _)| event.clone()).collect()
+    }
+}
+
+fn past(member: &Member, before: Option<&PastState>) -> PastMember {
+    let facts = member.facts.as_ref();
+    let before = before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
+    PastMember {
+        myid: member.myid,
+        pod: member.pod.clone(),
+        votes: member.votes(),
+        state: member.state,
+        cell: member.cell,
+        uid: facts.filter(|facts| !facts.terminating).map(|facts| facts.uid.clone()),
+        node: facts.and_then(|facts| facts.node.clone()),
+        restarts: facts.map_or(0, |facts| facts.restarts),
+        exit_code: facts.and_then(|facts| facts.exit_code),
+        version: member.srvr.as_ref().map(|seen| seen.value.version.clone()).or_else(|| before?.version.clone()),
+        settings: std::array::from_fn(|index| member.survey.settings[index].or_else(|| before?.settings[index])),
+    }
+}

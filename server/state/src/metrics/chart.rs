@@ -1,0 +1,113 @@
+//! The chart's rules for Prometheus and its dashboard for Grafana, made from the rules that Menagerie evaluates itself. A test writes both files anew
+//! where they differ, and fails.
+
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    alert::Rule,
+    ensemble::gauge::{Gauge, Unit},
+};
+use serde_json::{Value, json};
+
+use super::members::named;
+
+const ENSEMBLE: &str = "cluster, namespace, ensemble";
+/// The one rule that Menagerie can't evaluate itself.
+const DOWN: &str = r#"      - alert: MenagerieDown
+        expr: 'absent(menagerie_can_record)'
+        for: 300s
+        labels: {severity: warning}
+        annotations: {"description":"Do: check its pods. Its other alerts have resolved for lack of data.","summary":"No metrics from Menagerie"}
+"#;
+
+/// Every replica exports everything, so each is a `max` or a `min` over them.
+fn expression(rule: Rule) -> String {
+    let verdict = |health: &str| format!(r#"max by ({ENSEMBLE}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#);
+    let out = format!("min by ({ENSEMBLE}) (menagerie_member_serving) == 0");
+    let count = |health: &str| format!("count by (cluster) ({})", verdict(health));
+    let (silent, network) = (
+        "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0",
+        format!("{0} > 1 and {0} * 2 > {1}", count("unknown"), count("no_quorum|at_risk|degraded|unknown|serves")),
+    );
+    let holds = match (rule, rule.gauge().zip(rule.limit())) {
+        (_, Some((gauge, limit))) => {
+            let (worst, beyond) = if gauge.runs_out() { ("min", '<') } else { ("max", '>') };
+            format!("{worst} by ({ENSEMBLE}) ({}) {beyond} {}", named(gauge).0, gauge.unit().in_base(limit.into()))
+        }
+        (Rule::NoQuorum, _) => verdict("no_quorum"),
+        (Rule::AtRisk, _) => verdict("no_quorum|at_risk"),
+        (Rule::MemberDown, _) => format!("{} and {out}", verdict("degraded")),
+        (Rule::Degraded, _) => format!("{} unless {out}", verdict("degraded")),
+        (Rule::Unreachable, _) => format!("{} unless on (cluster) ({silent} or {network})", verdict("unknown")),
+        (Rule::ClusterSilent, _) => silent.into(),
+        (Rule::Network, _) => format!("({network}) unless ({silent})"),
+        _ => "max(menagerie_can_record) == 0".into(),
+    };
+    if rule.is_of_ensemble() { format!("({holds}) unless on ({ENSEMBLE}) menagerie_ensemble_underway") } else { holds }
+}
+
+fn rules() -> String {
+    let rule = |rule: Rule| {
+        let subject = match rule {
+            Rule::Database => "",
+            _ if rule.is_of_ensemble() => "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: ",
+            _ => "{{ $labels.cluster }}: ",
+        };
+        let (title, advice) = ((ENGLISH.alerts.rule)(rule), (ENGLISH.alerts.advice)(rule));
+        let annotations = json!({ "summary": format!("{subject}{title}"), "description": format!("{} {advice}", ENGLISH.finding.doing) });
+        let (name, expression, severity) = (rule.alert_name(), expression(rule), rule.severity().key());
+        format!(
+            "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        labels: {{severity: {severity}}}\n        annotations: {annotations}\n",
+            rule.for_s()
+        )
+    };
+    format!(
+        "# Written by server/state/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    rules:\n{}{DOWN}",
+        Rule::ALL.map(rule).concat()
+    )
+}
+
+fn panel((index, gauge): (usize, Gauge)) -> Value {
+    let (metric, title) = named(gauge);
+    let unit = match gauge.unit() {
+        Unit::Count => "short",
+        Unit::Percent => "percentunit",
+        Unit::Milliseconds | Unit::Seconds | Unit::Days => "s",
+    };
+    let limit = Rule::ALL.into_iter().find(|rule| rule.gauge() == Some(gauge)).and_then(Rule::limit);
+    let limit = limit.map(|limit| json!({ "color": "red", "value": gauge.unit().in_base(limit.into()) }));
+    let steps = Value::from_iter([json!({ "color": "green", "value": null })].into_iter().chain(limit));
+    let series = format!(r#"max by (pod) ({metric}{{cluster="$cluster", namespace="$namespace", ensemble="$ensemble"}})"#);
+    json!({
+        "id": index + 1, "type": "timeseries", "title": title, "datasource": { "uid": "$source" },
+        "gridPos": { "x": index % 3 * 8, "y": index / 3 * 7, "w": 8, "h": 7 },
+        "targets": [{ "refId": "A", "expr": series, "legendFormat": "{{pod}}" }],
+        "fieldConfig": { "defaults": { "unit": unit, "custom": { "thresholdsStyle": { "mode": "dashed" } }, "thresholds": { "mode": "absolute", "steps": steps } } },
+    })
+}
+
+/// A line for each variable and each panel.
+fn dashboard() -> String {
+    let variable = |(name, within): (&str, &str)| {
+        let query = format!("label_values(menagerie_ensemble_verdict{{{within}}}, {name})");
+        json!({ "name": name, "type": "query", "datasource": { "uid": "$source" }, "query": query, "refresh": 2, "sort": 1 })
+    };
+    let names = [("cluster", ""), ("namespace", r#"cluster="$cluster""#), ("ensemble", r#"cluster="$cluster", namespace="$namespace""#)];
+    let variables = [json!({ "name": "source", "type": "datasource", "query": "prometheus" })].into_iter().chain(names.map(variable));
+    let lines = |all: Vec<Value>| all.iter().map(|one| format!("  {one}")).collect::<Vec<_>>().join(",\n");
+    let (variables, panels) = (lines(variables.collect()), lines(Gauge::ALL.into_iter().enumerate().map(panel).collect()));
+    let head = r#""uid":"menagerie-ensemble","title":"ZooKeeper ensemble","schemaVersion":39,"graphTooltip":1,"refresh":"30s","time":{"from":"now-6h","to":"now"}"#;
+    format!("{{{head},\n\"templating\":{{\"list\":[\n{variables}\n]}},\n\"panels\":[\n{panels}\n]}}\n")
+}
+
+#[test]
+fn the_charts_rules_and_dashboard_are_made_from_the_rules() {
+    let is_stale = |(name, text): &(&str, String)| {
+        let path = format!("{}/../../deploy/chart/files/{name}", env!("CARGO_MANIFEST_DIR"));
+        let differs = std::fs::read_to_string(&path).ok().as_ref() != Some(text);
+        differs.then(|| std::fs::write(path, text).unwrap()).is_some()
+    };
+    serde_json::from_str::<Value>(&dashboard()).unwrap();
+    let stale: Vec<_> =
+        [("rules.yaml", rules()), ("dashboard.json", dashboard())].into_iter().filter(is_stale).map(|(name, _)| name).collect();
+    assert!(stale.is_empty(), "{stale:?} were stale and have been written anew: commit them");
+}

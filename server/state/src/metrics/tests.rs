@@ -1,0 +1,147 @@
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, Permission, Timestamp, Underway,
+    action::ActionKind,
+    ensemble::{
+        member::{Load, Mntr, Source},
+        survey::{Crowd, Filling, Survey, Usage, Validity},
+    },
+    fleet::ClusterState,
+    operation::OperationState,
+};
+
+use super::{LastBackup, Metrics, Snapshot};
+use crate::ensembles::ensemble;
+
+const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
+
+/// A process that has met everything once.
+fn busy() -> Metrics {
+    let metrics = Metrics::default();
+    metrics.request("GET", "/ensembles/{cluster}/{namespace}/{name}", 200, Duration::from_millis(7));
+    metrics.probe("srvr", true, Duration::from_millis(2));
+    metrics.operation_begun(ActionKind::Scale);
+    metrics.operation_ended(ActionKind::Scale, OperationState::Succeeded);
+    drop(metrics.stream("page"));
+    metrics
+}
+
+const AT: Timestamp = Timestamp::from_ms(1_795_442_540_000);
+
+/// An ensemble whose leader has every number.
+fn orders(health: Health, underway: Option<Underway>) -> Arc<EnsembleStatus> {
+    let load = Load { pending_syncs: Some(0), most_fds: Some(1_000), ..Load::default() };
+    // With its 400 znodes, the tree takes 1 MiB.
+    let mntr = Mntr { data_size: Some((1 << 20) - 400 * 300), open_fds: Some(250), load, ..Mntr::default() };
+    let mut status = ensemble("orders").voters(3).leader(1).mntr(1, mntr, Source::Mntr).status();
+    status.members[0].behind = Some(0);
+    status.members[0].mntr.as_mut().unwrap().value.load.latency = Some(25);
+    status.members[0].survey = Survey {
+        clock_offset_s: Some(-2),
+        crowd: Some(Crowd { all: 1, busiest: 1, limit: 60 }),
+        certificate: Some(Validity { from: Timestamp::from_ms(0), until: AT }),
+        usage: Usage { cpu: Some(0.5), memory: Some(0.5), volume: Some(0.5), filling: Some(Filling { free: 3, per_day: 2 }) },
+        heap_mb: Some(8),
+        ..Survey::default()
+    };
+    Arc::new(EnsembleStatus { health, underway, ..status })
+}
+
+fn snapshot() -> Snapshot {
+    let forbidden = vec![Permission::of("watch", "", "events")];
+    let cluster = ClusterState {
+        name: "alpha".into(),
+        ensembles: 1,
+        silent_since: Some(Timestamp::from_ms(1)),
+        no_access: None,
+        ready: true,
+        forbidden,
+    };
+    Snapshot {
+        statuses: vec![orders(Health::AtRisk, Some(Underway::Restarting))],
+        clusters: vec![cluster],
+        open_operations: Some(2),
+        backed_up: vec![LastBackup {
+            ensemble: EnsembleName::new("alpha", "prod", "orders"),
+            is_complete: true,
+            complete_at: Some(Timestamp::from_ms(1_795_442_537_250)),
+        }],
+        unreadable_rows: vec![("timeline", 2)],
+    }
+}
+
+/// Name, kind and labels of every exported family.
+fn exported(text: &str) -> BTreeMap<String, (String, String)> {
+    let types = text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split_once(' '));
+    types.map(|(name, kind)| (name.to_owned(), (kind.to_owned(), labels(text, name)))).collect()
+}
+
+fn labels(text: &str, family: &str) -> String {
+    let series = text.lines().find(|line| !line.starts_with('#') && line.starts_with(family)).unwrap_or_default();
+    let inside = series.split_once('{').map_or("", |(_, rest)| rest.rsplit_once('}').map_or("", |(inside, _)| inside));
+    let keys = inside.split("\",").filter_map(|pair| pair.split_once('=')).map(|(key, _)| key).filter(|key| *key != "le");
+    // A route holds braces and slashes, but neither a quote nor an equals sign.
+    keys.collect::<Vec<_>>().join(", ")
+}
+
+/// The same from the table of the document.
+fn documented() -> BTreeMap<String, (String, String)> {
+    let rows = DOCUMENT.lines().filter(|line| line.starts_with("| `menagerie_"));
+    let cells = rows.map(|line| line.split('|').map(|cell| cell.trim().replace('`', "")).collect::<Vec<_>>());
+    cells.map(|cells| (cells[1].clone(), (cells[2].clone(), cells[3].clone()))).collect()
+}
+
+#[test]
+fn every_exported_name_is_documented_with_its_kind_and_labels_and_no_other() {
+    assert_eq!(exported(&busy().exposition(&snapshot(), AT)), documented());
+}
+
+#[test]
+fn an_ensemble_has_one_verdict_and_one_that_is_gone_has_none() {
+    let metrics = busy();
+    let mut now = snapshot();
+    let row = r#"menagerie_ensemble_verdict{cluster="alpha",namespace="prod",ensemble="orders",health="at_risk"} 1"#;
+    assert!(metrics.exposition(&now, AT).lines().any(|line| line == row));
+    assert!(metrics.exposition(&now, AT).contains("menagerie_ensemble_underway{"));
+    now.statuses = vec![orders(Health::Serves, None)];
+    let later = metrics.exposition(&now, AT);
+    assert!(!later.contains("menagerie_ensemble_underway{"), "it would keep an alert silent");
+    assert!(later.contains(r#"health="serves""#) && !later.contains(r#"health="at_risk""#));
+    now.statuses.clear();
+    assert!(!metrics.exposition(&now, AT).contains("menagerie_ensemble_verdict"));
+}
+
+#[test]
+fn without_postgres_open_operations_are_not_known_rather_than_none() {
+    let text = busy().exposition(&Snapshot { open_operations: None, ..snapshot() }, AT);
+    assert!(!text.contains("menagerie_operations_open") && text.contains("menagerie_can_record 0"));
+}
+
+#[test]
+fn a_method_that_somebody_made_up_is_no_label() {
+    let metrics = busy();
+    metrics.request("BREW", "(none)", 405, Duration::ZERO);
+    let text = metrics.exposition(&snapshot(), AT);
+    assert!(text.contains(r#"method="other",route="(none)",class="4xx""#) && !text.contains("BREW"));
+}
+
+#[test]
+fn a_stream_counts_until_it_is_dropped() {
+    let metrics = busy();
+    let stream = metrics.stream("page");
+    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 1"#));
+    drop(stream);
+    assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 0"#));
+}
+
+#[test]
+fn numbers_of_members_are_in_base_units_and_what_is_unknown_is_absent() {
+    let text = busy().exposition(&snapshot(), AT);
+    let values = |name: &str| -> Vec<&str> {
+        text.lines().filter_map(|line| line.strip_prefix("menagerie_member_")?.strip_prefix(name)?.rsplit(' ').next()).collect()
+    };
+    let names = ["latency_seconds", "file_descriptors_ratio", "data_heap_ratio", "volume_left_seconds", "clock_offset_seconds"];
+    assert_eq!(names.map(values), [["0.0025"], ["0.25"], ["0.125"], ["129600"], ["2"]]);
+    assert_eq!(values("answer_age_seconds"), ["3"; 3]);
+}

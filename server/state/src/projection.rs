@@ -1,0 +1,152 @@
+//! Objects and answers folded into one status. Pure: the clock, the answers and the status before are given. Ready is not serving, an answer
+//! that is too old is no answer, and what nobody knows stays unknown.
+
+mod elsewhere;
+mod lag;
+mod leader;
+mod member;
+mod totals;
+mod voters;
+
+pub(super) use elsewhere::named as named_elsewhere;
+pub(super) use leader::claims;
+pub(super) use member::cause;
+use menagerie_core::observed::{ObservedEnsemble, ProbeMemory, Probes, Told};
+use menagerie_model::{
+    Cell, EnsembleStatus, Health, Member, MemberState, Strip, Timestamp,
+    ensemble::{finding::Finding, member::Srvr},
+};
+pub(super) use totals::Standing;
+pub(super) use voters::is_pod_of;
+
+use self::voters::Voters;
+use super::{change, findings, verdict};
+
+/// A member while it is being folded: what Kubernetes says, what it answered, and what follows.
+pub(super) struct Sight<'a> {
+    /// What its present pod answered.
+    pub memory: &'a ProbeMemory,
+    /// Folded so far.
+    pub member: Member,
+}
+
+/// One status. `told` is what members said of the whole ensemble; `previous` is the status before, for everything that has a "since"; `silent_since`
+/// says since when the cluster's API does not answer, which makes the objects old, but not the members' own answers.
+pub fn project(
+    observed: &ObservedEnsemble,
+    probes: &Probes,
+    told: &Told,
+    previous: Option<&EnsembleStatus>,
+    silent_since: Option<Timestamp>,
+    now: Timestamp,
+) -> EnsembleStatus {
+    let nothing = ProbeMemory::default();
+    let mut sights: Vec<Sight<'_>> = observed
+        .members
+        .iter()
+        .map(|seen| {
+            let memory = probes.get(&seen.pod).map(Box::as_ref);
+            Sight { memory: memory.unwrap_or(&nothing), member: member::fold(seen, memory, observed.startup.heap_mb, now) }
+        })
+        .collect();
+    let voters = Voters::of(observed, &sights, told);
+    voters.give(&mut sights, observed, told, &nothing);
+    let weights = voters.weights;
+    sights.sort_by_key(|sight| sight.member.myid);
+    let leader = leader::of(&sights);
+    elsewhere::fill(&mut sights, leader, now);
+    remember(&mut sights, previous, now);
+    lag::fill(&mut sights, leader);
+    draw(&mut sights, leader.is_some());
+
+    let unseen = leader::is_followed_unseen(&sights, previous, now);
+    let findings = findings::of(observed, &sights, told, (leader, unseen), silent_since, now);
+    draw_faulty_as_down(&mut sights, &findings);
+    let standing = Standing::of(&sights, (leader.is_some(), unseen), weights.as_ref());
+    let stopped = observed.stopped.is_some() && observed.replicas == 0;
+    let health = verdict::of(stopped, &standing, &findings);
+    let since = previous.filter(|p| p.health == health).map_or(now, |p| p.since);
+    let mut status = EnsembleStatus {
+        name: observed.name.clone(),
+        uid: observed.uid.clone(),
+        resource_version: observed.resource_version.clone(),
+        driver: observed.driver,
+        layout: observed.layout,
+        chain: observed.chain.clone(),
+        evidence: observed.evidence.clone(),
+        health,
+        since,
+        underway: None,
+        quorum: standing.quorum,
+        strip: Strip::of(sights.iter().map(|sight| &sight.member), weights.as_ref()),
+        weights,
+        leader: leader.map(|index| index as u16),
+        spare_volumes: observed.spare_volumes.clone(),
+        replicas: observed.replicas,
+        version: totals::version(&sights, leader, observed.image.as_deref()),
+        image: observed.image.clone(),
+        clients: totals::clients(&sights),
+        znodes: totals::told(&sights, leader, |s| s.fresh().map(|srvr| srvr.znodes)),
+        data_size: totals::told(&sights, leader, |s| s.fresh().and_then(|_| s.member.mntr.as_ref()?.value.data_size)),
+        lag: sights.iter().filter(|s| s.member.votes()).filter_map(|s| s.member.behind).max(),
+        client_endpoint: observed.client_endpoint.clone(),
+        changed_at: now,
+        seen_at: observed.seen_at,
+        events: observed.events.clone(),
+        findings: findings::bare(health, findings),
+        members: sights.into_iter().map(|sight| sight.member).collect(),
+    };
+    if let Some(previous) = previous.filter(|p| !change::differs(p, &status)) {
+        status.changed_at = previous.changed_at;
+    }
+    status
+}
+
+impl Sight<'_> {
+    /// The answer of a member that serves or reads now.
+    pub fn fresh(&self) -> Option<&Srvr> {
+        self.member.fresh().map(|seen| &seen.value)
+    }
+}
+
+/// Keeps "since" while the state stays the same, and from the moment that a member ceased to serve for as long as it is not seen to: starting,
+/// electing, down and unknown follow each other in a member that cannot come back. A new pod that serves serves anew.
+fn remember(sights: &mut [Sight<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
+    for Sight { member, .. } in sights {
+        let same_pod = |before: &Member| before.facts.as_ref().map(|f| &f.uid) == member.facts.as_ref().map(|f| &f.uid);
+        let before = previous.and_then(|p| p.members.iter().find(|m| m.myid == member.myid));
+        let same = |b: &&Member| b.state == member.state && (same_pod(b) || !member.state.serves());
+        let kept = before.filter(|b| same(b) || (lost(b.state) && lost(member.state))).and_then(|b| b.since);
+        member.since = kept.or(Some(now));
+    }
+}
+
+const fn lost(state: MemberState) -> bool {
+    matches!(state, MemberState::Down | MemberState::NotServing | MemberState::Starting | MemberState::Unknown)
+}
+
+fn draw(sights: &mut [Sight<'_>], led: bool) {
+    for Sight { member, .. } in sights {
+        member.cell = member::cell(member, led);
+    }
+}
+
+/// A member with a lasting fault isn't on its way back, whatever its pod does at the moment.
+fn draw_faulty_as_down(sights: &mut [Sight<'_>], findings: &[Finding]) {
+    for Sight { member, .. } in sights.iter_mut().filter(|sight| !sight.member.state.serves()) {
+        let is_its_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_pass() && members.contains(&member.myid));
+        if findings.iter().any(is_its_fault) {
+            member.cell = Cell::Down;
+        }
+    }
+}
+
+/// Whether a health says that nothing is meant to run.
+pub(super) const fn at_rest(health: Health) -> bool {
+    matches!(health, Health::Stopped)
+}
+
+#[cfg(any(test, feature = "fixtures"))]
+pub mod example;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,70 @@
+//! The book as it stands in Postgres.
+
+use std::collections::HashMap;
+
+use menagerie_core::context::{AccountEntry, Book, TokenEntry};
+use menagerie_model::Timestamp;
+use sqlx::types::Uuid;
+
+use super::{binding, role_table};
+use crate::{Result, Store, error::ask};
+
+impl Store {
+    /// The revision: it moves with every change of what anybody may do.
+    pub async fn access_revision(&self) -> Result<i64> {
+        let revision = sqlx::query_scalar!("select revision from access_revision");
+        ask("read the revision of access", revision.fetch_one(&self.pool)).await
+    }
+
+    /// The whole book. The revision is read first: what changes meanwhile moves it, and the book is read again.
+    ///
+    /// Rows that can't be read are left out, and so grant nothing. An error would keep the previous book in use, with all that was revoked since.
+    pub async fn read_book(&self, now: Timestamp) -> Result<Book> {
+        let revision = self.access_revision().await?;
+        let mut accounts = self.book_accounts().await?;
+        let bindings = sqlx::query!(
+            r#"select id as "id!", account as "account!", group_name, role as "role!", cluster, namespace, ensemble, path
+               from account_role order by id"#
+        );
+        for row in ask("read the role bindings", bindings.fetch_all(&self.pool)).await? {
+            if let Some(account) = accounts.get_mut(&row.account) {
+                let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+                account.bindings.extend(self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding).ok());
+            }
+        }
+        Ok(Book { revision, accounts, tokens: self.book_tokens(now).await? })
+    }
+
+    async fn book_accounts(&self) -> Result<HashMap<Uuid, AccountEntry>> {
+        let rows = sqlx::query!("select id, name, kind from account where disabled_at is null");
+        let rows = ask("read the accounts", rows.fetch_all(&self.pool)).await?;
+        let readable = rows.into_iter().filter_map(|row| {
+            let kind = self.account_kind(row.id, &row.kind).ok()?;
+            Some((row.id, AccountEntry { name: row.name, kind, bindings: Vec::new() }))
+        });
+        Ok(readable.collect())
+    }
+
+    async fn book_tokens(&self, now: Timestamp) -> Result<HashMap<[u8; 32], TokenEntry>> {
+        let rows = sqlx::query!(
+            "select id, account, name, hint, secret_hash, role, cluster, namespace, ensemble, path, expires_at
+             from access_token where revoked_at is null and expires_at > $1",
+            now.to_datetime(),
+        );
+        let mut tokens = HashMap::new();
+        for row in ask("read the tokens", rows.fetch_all(&self.pool)).await? {
+            let limit = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            let Ok(limit) = self.unreadable.check("access_token", row.id, limit) else { continue };
+            let Ok(key) = self.unreadable.check("access_token", row.id, <[u8; 32]>::try_from(row.secret_hash.as_slice())) else { continue };
+            let entry = TokenEntry {
+                id: row.id,
+                label: format!("{} {}…", row.name, row.hint),
+                account: row.account,
+                limit,
+                expires_at: row.expires_at.into(),
+            };
+            tokens.insert(key, entry);
+        }
+        Ok(tokens)
+    }
+}

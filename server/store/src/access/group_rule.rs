@@ -1,0 +1,65 @@
+//! Rules for groups of the company's sign-in, and who came in that way.
+
+use menagerie_model::access::{AccountId, CompanyPerson, GroupRule, GroupRuleId};
+use sqlx::types::Uuid;
+
+use super::binding;
+use crate::{Result, Store, error::ask, storable};
+
+/// People on the page: the last ones. Whoever looks for somebody else types a part of their name, or a group.
+const PAGE: i64 = 50;
+
+impl Store {
+    /// Every rule, by group.
+    pub async fn group_rules(&self) -> Result<Vec<GroupRule>> {
+        self.select_group_rules(None).await
+    }
+
+    /// Returns one rule, even if others can't be read.
+    pub async fn group_rule(&self, id: Uuid) -> Result<Option<GroupRule>> {
+        Ok(self.select_group_rules(Some(id)).await?.pop())
+    }
+
+    async fn select_group_rules(&self, only: Option<Uuid>) -> Result<Vec<GroupRule>> {
+        let rows = sqlx::query!(
+            "select id, group_name, role, cluster, namespace, ensemble, path, in_force from group_rule
+             where $1::uuid is null or id = $1 order by lower(group_name), id",
+            only,
+        );
+        let rows = ask("read the rules for groups", rows.fetch_all(&self.pool)).await?;
+        let read = rows.into_iter().map(|row| {
+            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            Ok(GroupRule {
+                id: GroupRuleId(row.id.to_string()),
+                group: row.group_name,
+                binding: self.unreadable.check("group_rule", row.id, binding)?,
+                in_force: row.in_force,
+                removable: false,
+            })
+        });
+        read.collect()
+    }
+
+    /// Who came in by the company's sign-in, the last ones first, and how many match.
+    pub async fn company_people(&self, q: &str) -> Result<(Vec<CompanyPerson>, u32)> {
+        let rows = sqlx::query!(
+            r#"select a.id, a.name, i.groups, i.claims, i.seen_at, count(*) over () as "matched!"
+               from identity i join account a on a.id = i.account
+               where position($1 in lower(a.name)) > 0 or exists (select from unnest(i.groups) as g where position($1 in lower(g)) > 0)
+               order by i.seen_at desc limit $2"#,
+            storable(&q.trim().to_lowercase(), 100),
+            PAGE,
+        );
+        let rows = ask("read who came by the company's sign-in", rows.fetch_all(&self.pool)).await?;
+        let matched = rows.first().map_or(0, |row| row.matched as u32);
+        let person = |row: serde_json::Value| serde_json::to_string_pretty(&row).unwrap_or_default();
+        let people = rows.into_iter().map(|row| CompanyPerson {
+            account: AccountId(row.id.to_string()),
+            name: row.name,
+            groups: row.groups,
+            claims: person(row.claims),
+            seen_at: row.seen_at.into(),
+        });
+        Ok((people.collect(), matched))
+    }
+}

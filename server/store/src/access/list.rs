@@ -1,0 +1,111 @@
+//! Accounts for the access page: a page of them by name, each with its bindings.
+
+use std::collections::HashMap;
+
+use menagerie_model::{
+    Timestamp,
+    access::{AccountId, AccountRow, BindingId, BindingRow},
+};
+use sqlx::types::{Uuid, time::OffsetDateTime};
+
+use super::{binding, role_table};
+use crate::{Error, Result, Store, error::ask, storable};
+
+/// Accounts on a page.
+const PAGE: i64 = 50;
+
+struct ListedAccount {
+    id: Uuid,
+    name: String,
+    kind: String,
+    disabled_at: Option<OffsetDateTime>,
+    seen_at: Option<OffsetDateTime>,
+    sessions: i64,
+    tokens: i64,
+}
+
+impl Store {
+    /// One page of accounts whose name contains the text, by name; how many match, and which page it is.
+    pub async fn list_accounts(&self, q: &str, page: &str, now: Timestamp) -> Result<(Vec<AccountRow>, u32, u32)> {
+        let q = storable(&q.trim().to_lowercase(), 100);
+        let count = sqlx::query_scalar!(r#"select count(*) as "count!" from account where position($1 in lower(name)) > 0"#, q);
+        let matched = ask("count the accounts", count.fetch_one(&self.pool)).await?;
+        let last = ((matched + PAGE - 1) / PAGE).max(1);
+        let page = page.trim().parse::<i64>().unwrap_or(1).clamp(1, last);
+        let rows = sqlx::query_as!(
+            ListedAccount,
+            r#"select id, name, kind, disabled_at, seen_at,
+                      (select count(*) from web_session s where s.account = a.id and s.expires_at > $4) as "sessions!",
+                      (select count(*) from access_token t where t.account = a.id and t.revoked_at is null and t.expires_at > $4) as "tokens!"
+               from account a where position($1 in lower(name)) > 0 order by lower(name) limit $2 offset $3"#,
+            q,
+            PAGE,
+            (page - 1) * PAGE,
+            now.to_datetime(),
+        );
+        let rows = ask("read a page of accounts", rows.fetch_all(&self.pool)).await?;
+        Ok((self.with_bindings(rows).await?, matched as u32, page as u32))
+    }
+
+    /// One account.
+    pub async fn account_row(&self, id: Uuid, now: Timestamp) -> Result<Option<AccountRow>> {
+        let row = sqlx::query_as!(
+            ListedAccount,
+            r#"select id, name, kind, disabled_at, seen_at,
+                      (select count(*) from web_session s where s.account = a.id and s.expires_at > $2) as "sessions!",
+                      (select count(*) from access_token t where t.account = a.id and t.revoked_at is null and t.expires_at > $2) as "tokens!"
+               from account a where id = $1"#,
+            id,
+            now.to_datetime(),
+        );
+        let row = ask("read an account", row.fetch_optional(&self.pool)).await?;
+        Ok(self.with_bindings(row.into_iter().collect()).await?.pop())
+    }
+
+    /// Returns an account's name and whether it is disabled. Unlike [`Self::account_row`], this works if its roles can't be read.
+    pub async fn account_status(&self, id: Uuid) -> Result<Option<(String, bool)>> {
+        let row = sqlx::query!("select name, disabled_at from account where id = $1", id);
+        Ok(ask("read an account", row.fetch_optional(&self.pool)).await?.map(|row| (row.name, row.disabled_at.is_some())))
+    }
+
+    /// One binding, and whose it is.
+    pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, menagerie_model::access::Binding)>> {
+        let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
+        let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;
+        let Some(row) = row else { return Ok(None) };
+        let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+        Ok(Some((row.account, self.unreadable.check("access_binding", id, binding)?)))
+    }
+
+    async fn with_bindings(&self, rows: Vec<ListedAccount>) -> Result<Vec<AccountRow>> {
+        let ids: Vec<Uuid> = rows.iter().map(|row| row.id).collect();
+        let bindings = sqlx::query!(
+            r#"select id as "id!", account as "account!", group_name, role as "role!", cluster, namespace, ensemble, path
+               from account_role where account = any($1) order by group_name nulls first, id"#,
+            &ids
+        );
+        let mut of: HashMap<Uuid, Vec<BindingRow>> = HashMap::new();
+        for row in ask("read role bindings", bindings.fetch_all(&self.pool)).await? {
+            let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            of.entry(row.account).or_default().push(BindingRow {
+                id: BindingId(row.id.to_string()),
+                binding: self.unreadable.check(role_table(row.group_name.as_deref()), row.id, binding)?,
+                group: row.group_name,
+                removable: false,
+            });
+        }
+        let whole = |row: ListedAccount| {
+            Ok::<_, Error>(AccountRow {
+                bindings: of.remove(&row.id).unwrap_or_default(),
+                id: AccountId(row.id.to_string()),
+                name: row.name,
+                kind: self.account_kind(row.id, &row.kind)?,
+                disabled_at: row.disabled_at.map(Timestamp::from),
+                seen_at: row.seen_at.map(Timestamp::from),
+                sessions: row.sessions as u32,
+                tokens: row.tokens as u32,
+            })
+        };
+        rows.into_iter().map(whole).collect()
+    }
+}

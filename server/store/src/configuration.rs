@@ -1,0 +1,52 @@
+//! Who belongs to each ensemble, as its members said last.
+
+use menagerie_core::observed::{Committed, Remembered};
+use menagerie_model::{EnsembleName, Timestamp};
+use sqlx::types::Json;
+
+use super::{Result, Store, error::ask};
+
+/// An ensemble of which nobody has heard for so long is forgotten. Those that are there are read again at each start and each election.
+const KEPT_MS: i64 = 400 * 86_400_000;
+
+impl Store {
+    /// Keeps what was read; it costs a write only where it differs.
+    pub async fn keep_configuration(&self, name: &EnsembleName, uid: &str, config: &Committed) -> Result<()> {
+        let kept = sqlx::query!(
+            "insert into ensemble_configuration as known (cluster, namespace, ensemble, uid, configuration, read_at)
+             values ($1, $2, $3, $4, $5, $6)
+             on conflict (cluster, namespace, ensemble)
+             do update set uid = excluded.uid, configuration = excluded.configuration, read_at = excluded.read_at
+             where (known.uid, known.configuration) is distinct from (excluded.uid, excluded.configuration)
+                or known.read_at < excluded.read_at - interval '1 day'",
+            name.cluster,
+            name.namespace,
+            name.name,
+            uid,
+            Json(config) as _,
+            config.at.to_datetime(),
+        );
+        ask("keep who belongs to an ensemble", kept.execute(&self.pool)).await?;
+        Ok(())
+    }
+
+    /// All of them. One that this release does not understand is left out: members tell it again.
+    pub async fn configurations(&self) -> Result<Vec<Remembered>> {
+        let rows = sqlx::query!("select cluster, namespace, ensemble, uid, configuration, read_at from ensemble_configuration");
+        let rows = ask("read who belongs to each ensemble", rows.fetch_all(&self.pool)).await?;
+        let remembered = rows.into_iter().filter_map(|row| {
+            let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
+            let config: Committed =
+                self.unreadable.check("ensemble_configuration", &name, serde_json::from_value(row.configuration)).ok()?;
+            Some(Remembered { name, uid: row.uid, config: Committed { at: row.read_at.into(), ..config } })
+        });
+        Ok(remembered.collect())
+    }
+
+    /// Forgets what is too old.
+    pub async fn sweep_configurations(&self, now: Timestamp) -> Result<()> {
+        let old = sqlx::query!("delete from ensemble_configuration where read_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
+        ask("forget who belonged to old ensembles", old.execute(&self.pool)).await?;
+        Ok(())
+    }
+}

@@ -1,0 +1,147 @@
+//! Numbers of members. Rows are never changed: with age they are merged into one of the next tier, and reading merges whatever touches the time.
+
+use std::fmt::Display;
+
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    ensemble::series::Series,
+    timestamp::{DAY, HOUR, MINUTE},
+};
+use time::OffsetDateTime;
+
+use super::PackedSeries;
+use crate::{Result, Store, error::ask, storable};
+
+/// What the rows of a tier become: one for each `span` with a point for each `step`, once that span has been over for `age`.
+struct Merge {
+    tier: i16,
+    span: i64,
+    step: i64,
+    age: i64,
+}
+
+const MERGES: [Merge; 3] = [
+    Merge { tier: 0, span: HOUR, step: 10_000, age: 2 * MINUTE },
+    Merge { tier: 1, span: DAY, step: MINUTE, age: DAY },
+    Merge { tier: 2, span: DAY, step: 10 * MINUTE, age: 7 * DAY },
+];
+const LAST_TIER: i16 = 3;
+const KEPT: i64 = 366 * DAY;
+/// Rows that one statement deletes.
+const AT_ONCE: i64 = 2_000;
+
+struct Row {
+    starts_at: OffsetDateTime,
+    ends_at: OffsetDateTime,
+    packed: Vec<u8>,
+}
+
+impl Store {
+    /// Adds minutes of ensembles.
+    pub async fn keep_series(&self, minutes: &[(EnsembleName, PackedSeries)]) -> Result<()> {
+        let columns = |(name, row): &(EnsembleName, PackedSeries)| {
+            (name.to_string(), row.span.start.to_datetime(), row.span.end.to_datetime(), row.bytes.clone())
+        };
+        let (names, starts, ends, bytes): (Vec<_>, Vec<_>, Vec<_>, Vec<_>) = minutes.iter().map(columns).collect();
+        let rows = sqlx::query!(
+            "insert into series (tier, ensemble, starts_at, ends_at, packed) select 0, * from unnest($1::text[], $2::timestamptz[], $3::timestamptz[], $4::bytea[])",
+            &names,
+            &starts,
+            &ends,
+            &bytes,
+        );
+        ask("keep the numbers of members", rows.execute(&self.pool)).await.map(drop)
+    }
+
+    /// Fills an empty series with what is kept of its time.
+    pub async fn read_series(&self, name: &EnsembleName, empty: Series) -> Result<Series> {
+        let rows = sqlx::query_as!(
+            Row,
+            "select starts_at, ends_at, packed from series where ensemble = $1 and ends_at > $2 and starts_at > $2 - interval '24 hours' and starts_at < $3",
+            storable(&name.to_string(), 900),
+            empty.from.to_datetime(),
+            empty.span().end.to_datetime(),
+        );
+        Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await.0)
+    }
+
+    /// Merges what has aged, and deletes what is over a year old. That cannot be undone, so of two clocks the earlier one counts.
+    pub async fn age_history(&self, now: Timestamp) -> Result<()> {
+        let theirs = ask("read the clock", sqlx::query_scalar!(r#"select now() as "now!""#).fetch_one(&self.pool)).await?;
+        let now = now.min(theirs.into());
+        for merge in &MERGES {
+            while self.merge_oldest(merge, now).await? {}
+        }
+        loop {
+            let deleted = sqlx::query_scalar!(
+                r#"with numbers as (
+                     delete from series where tier = 3 and starts_at < $1 and id in (select id from series where tier = 3 and starts_at < $1 limit $2) returning 1
+                   ), events as (delete from timeline where ctid in (select ctid from timeline where at < $1 limit $2) returning 1)
+                   select exists (select from numbers) or exists (select from events) as "any!""#,
+                now.plus_ms(-KEPT).to_datetime(),
+                AT_ONCE,
+            );
+            if !ask("delete old history", deleted.fetch_one(&self.pool)).await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Answers whether there was something to merge that no other replica is at.
+    async fn merge_oldest(&self, merge: &Merge, now: Timestamp) -> Result<bool> {
+        ask("merge the numbers of members", async {
+            let mut tx = self.begin().await?;
+            let oldest = sqlx::query!(
+                "select ensemble, starts_at from series where (select pg_try_advisory_xact_lock(hashtextextended('series', 1))) and tier = $1 and starts_at < $2
+                 order by starts_at limit 1",
+                merge.tier,
+                now.plus_ms(-merge.age).floor(merge.span).to_datetime(),
+            );
+            let Some(oldest) = oldest.fetch_optional(&mut *tx).await? else { return tx.commit().await.map(|()| false) };
+            let empty = Series::new(Timestamp::from(oldest.starts_at).floor(merge.span), merge.span, merge.step);
+            let (from, to) = (empty.from.to_datetime(), empty.span().end.to_datetime());
+            let rows = sqlx::query_as!(
+                Row,
+                "delete from series where tier = $1 and ensemble = $2 and starts_at >= $3 and starts_at < $4 returning starts_at, ends_at, packed",
+                merge.tier,
+                oldest.ensemble,
+                from,
+                to,
+            );
+            let (series, unreadable) = self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await;
+            let merged = PackedSeries::of(&series).map(|packed| (merge.tier + 1, packed));
+            // What this version can't read is kept as it is, where nothing is merged any more.
+            for (tier, packed) in merged.into_iter().chain(unreadable.into_iter().map(|packed| (LAST_TIER, packed))) {
+                let row = sqlx::query!(
+                    "insert into series (tier, ensemble, starts_at, ends_at, packed) values ($1, $2, $3, $4, $5)",
+                    tier,
+                    oldest.ensemble,
+                    packed.span.start.to_datetime(),
+                    packed.span.end.to_datetime(),
+                    packed.bytes,
+                );
+                row.execute(&mut *tx).await?;
+            }
+            tx.commit().await.map(|()| true)
+        })
+        .await
+    }
+
+    /// Merges rows into a series. Also returns those that could not be read completely, which leave a gap.
+    async fn merged(&self, ensemble: impl Display, mut series: Series, rows: Vec<Row>) -> (Series, Vec<PackedSeries>) {
+        let mut unreadable = Vec::new();
+        for Row { starts_at, ends_at, packed } in rows {
+            let packed = PackedSeries { span: starts_at.into()..ends_at.into(), bytes: packed };
+            let unpacked = packed.unpack();
+            if let Some((other, _)) = &unpacked {
+                series.merge(other);
+            }
+            if !unpacked.is_some_and(|(_, is_complete)| is_complete) {
+                self.unreadable.record("series", format_args!("{ensemble} at {starts_at}"), "it is damaged, or has an unknown metric");
+                unreadable.push(packed);
+            }
+            tokio::task::yield_now().await;
+        }
+        (series, unreadable)
+    }
+}

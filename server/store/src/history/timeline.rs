@@ -1,0 +1,176 @@
+//! States of ensembles, and events that no state shows.
+
+use std::{collections::HashMap, ops::Range};
+
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    access::Scope,
+    alert::{AlertEvent, Rule},
+    ensemble::{
+        finding::Finding,
+        past::PastState,
+        status::KubeEvent,
+        timeline::{Entry, Event},
+    },
+};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use crate::{Result, Store, error::ask, storable};
+
+/// Rows of each kind that an ensemble keeps: one that crashes for months must not fill the disk.
+const MOST: i64 = 10_000;
+
+/// A row on its way in.
+#[derive(Clone, Debug)]
+pub struct TimelineRow {
+    ensemble: String,
+    kind: &'static str,
+    key: String,
+    at: Timestamp,
+    body: String,
+}
+
+impl TimelineRow {
+    pub fn state(name: &EnsembleName, state: &PastState) -> Self {
+        Self { ensemble: name.to_string(), kind: "state", key: state.at.rfc3339(), at: state.at, body: json!(state).to_string() }
+    }
+
+    pub fn event(name: &EnsembleName, event: KubeEvent) -> Self {
+        let (key, at) = (json!(event.occurrence()).to_string(), event.at.whole_second().max(Timestamp::from_ms(0)));
+        Self { ensemble: name.to_string(), kind: "event", key, at, body: json!(Event::Kubernetes(event)).to_string() }
+    }
+
+    /// It stands on the timeline of every ensemble within the scope.
+    pub fn alert(on: &Scope, at: Timestamp, rule: Option<Rule>, what: AlertEvent) -> Self {
+        let body = json!(Event::Alert { rule, what }).to_string();
+        Self { ensemble: on.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.whole_second(), body }
+    }
+}
+
+/// A recorded state, as far as this version can read it.
+#[derive(Clone, Debug)]
+pub struct StoredState {
+    pub at: Timestamp,
+    /// `None` if nothing of it can be read.
+    pub state: Option<PastState>,
+    /// False if findings were left out, or the whole state.
+    pub is_complete: bool,
+}
+
+impl Store {
+    /// Adds those that are not there yet.
+    pub async fn keep_timeline(&self, rows: &[TimelineRow]) -> Result<()> {
+        let columns = |row: TimelineRow| (row.ensemble, row.kind.to_owned(), row.key.into_bytes(), row.at.to_datetime(), row.body);
+        let (names, kinds, keys, times, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = rows.iter().cloned().map(columns).collect();
+        let rows = sqlx::query!(
+            "with new as (
+               insert into timeline (ensemble, kind, key, at, body)
+               select ensemble, kind, substr(sha256(key), 1, 12), at, body
+               from unnest($1::text[], $2::text[], $3::bytea[], $4::timestamptz[], $5::text[]) as given (ensemble, kind, key, at, body)
+               on conflict do nothing returning ensemble, kind)
+             delete from timeline where ctid = any (array(
+               select surplus.ctid from (select distinct * from new) as grown,
+                 lateral (select ctid from timeline where ensemble = grown.ensemble and kind = grown.kind order by at desc offset $6) as surplus))",
+            &names,
+            &kinds,
+            &keys,
+            &times,
+            &bodies,
+            MOST,
+        );
+        ask("keep the timeline", rows.execute(&self.pool)).await.map(drop)
+    }
+
+    /// The last state of each ensemble before a time.
+    pub async fn states_before(&self, names: &[EnsembleName], before: Timestamp) -> Result<HashMap<EnsembleName, PastState>> {
+        let keys: Vec<String> = names.iter().map(|name| storable(&name.to_string(), 900)).collect();
+        let rows = sqlx::query_scalar!(
+            "select (select body from timeline where ensemble = name and kind = 'state' and at < $2 order by at desc limit 1)
+             from unnest($1::text[]) with ordinality as asked (name, place) order by place",
+            &keys,
+            before.to_datetime(),
+        );
+        let bodies = ask("read the last states", rows.fetch_all(&self.pool)).await?;
+        Ok(names.iter().zip(bodies).filter_map(|(name, body)| Some((name.clone(), self.read_state(name, &body?).0?))).collect())
+    }
+
+    /// The newest states within a time, newest first.
+    pub async fn states_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<StoredState>> {
+        let read = |(at, body): (Timestamp, String)| {
+            let (state, is_complete) = self.read_state(name, &body);
+            StoredState { at, state, is_complete }
+        };
+        Ok(self.newest_rows(name, "state", within, limit).await?.into_iter().map(read).collect())
+    }
+
+    /// Returns what can be read of a state, and whether that is all of it.
+    fn read_state(&self, name: &EnsembleName, body: &str) -> (Option<PastState>, bool) {
+        match serde_json::from_str(body) {
+            Ok(state) => (Some(state), true),
+            Err(error) => {
+                self.unreadable.record("timeline", describe_row(name, "state", body), error);
+                (state_with_known_findings(body), false)
+            }
+        }
+    }
+
+    /// The same for events. Those of the last second come all, even beyond the limit.
+    pub async fn events_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
+        let rows = self.newest_rows(name, "event", within, limit).await?;
+        let read = |body: &str| {
+            serde_json::from_str(body).unwrap_or_else(|error| {
+                self.unreadable.record("timeline", describe_row(name, "event", body), error);
+                Event::Unreadable
+            })
+        };
+        Ok(rows.iter().map(|(at, body)| (*at, read(body))).collect())
+    }
+
+    async fn newest_rows(
+        &self,
+        name: &EnsembleName,
+        kind: &str,
+        within: &Range<Timestamp>,
+        limit: u32,
+    ) -> Result<Vec<(Timestamp, String)>> {
+        let around = ["*".into(), name.cluster.clone(), format!("{}/{}", name.cluster, name.namespace), name.to_string()];
+        let rows = sqlx::query!(
+            r#"select at as "at!", body as "body!" from unnest($1::text[]) as scope, lateral (
+                 select at, body from timeline where ensemble = scope and kind = $2 and at >= $3 and at < $4 order by at desc fetch first $5 rows with ties
+               ) as newest order by at desc fetch first $5 rows with ties"#,
+            &around.map(|scope| storable(&scope, 900)),
+            kind,
+            within.start.to_datetime(),
+            within.end.to_datetime(),
+            i64::from(limit),
+        );
+        Ok(ask("read the timeline", rows.fetch_all(&self.pool)).await?.into_iter().map(|row| (row.at.into(), row.body)).collect())
+    }
+}
+
+/// Names a row by the SHA-256 of its body, which `sha256(convert_to(body, 'UTF8'))` finds in Postgres.
+fn describe_row(name: &EnsembleName, kind: &str, body: &str) -> String {
+    format!("{kind} of {name} with SHA-256 {}", hex::encode(Sha256::digest(body)))
+}
+
+/// Findings that only another release knows are left out.
+fn state_with_known_findings(body: &str) -> Option<PastState> {
+    let mut state: Value = serde_json::from_str(body).ok()?;
+    state.get_mut("findings")?.as_array_mut()?.retain(|finding| Finding::deserialize(finding).is_ok());
+    serde_json::from_value(state).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_state_opens_as_it_was_first_stored() {
+        let stored = r#"{"at":1000,"is_first":true,"health":"serves","underway":null,"strip":{"needed":1,"voters":["Leader"],"observers":[]},
+            "replicas":1,"image":"zookeeper","template":"zk-5d","settings_at":null,"findings":["SingleMember",{"OfALaterRelease":{}}],"members":[
+            {"myid":1,"pod":"zk-0","votes":true,"state":"leader","cell":"Leader","uid":"u","node":"a","restarts":0,"exit_code":null,"version":"3.9.4"}]}"#;
+        assert_eq!(state_with_known_findings(stored).unwrap().findings, [Finding::SingleMember]);
+    }
+}

@@ -1,0 +1,120 @@
+//! All SQL: private row structs, checked queries. Never names `cluster`, `zk` or `live`, and decides nothing about people: rules that a
+//! constraint can hold stand in `migrations/`.
+
+mod access;
+mod account;
+mod alert;
+mod attempt;
+mod audit;
+mod backup;
+mod bookmark;
+mod company;
+mod configuration;
+mod credential;
+mod error;
+mod history;
+mod idempotency;
+mod migrate;
+mod note;
+mod operation;
+mod platform_action;
+mod restore;
+mod scopes;
+mod session;
+mod status_link;
+mod transaction;
+mod unreadable;
+mod znode_change;
+mod znode_usage;
+
+use std::{str::FromStr, time::Duration};
+
+pub use access::{AccessChange, Changed, NewToken};
+pub use account::Account;
+pub use alert::AlertChange;
+pub use attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
+pub use audit::{AuditIntent, AuditOutcome, ChainState, audit_fault};
+pub use backup::Claim;
+pub use company::{CompanySession, Identity, Known};
+pub use credential::Sealed;
+use error::ask;
+pub use error::{Error, Result};
+pub use history::{PackedSeries, StoredState, TimelineRow};
+pub use idempotency::{Kept, KeptAnswer};
+pub use note::View;
+pub use operation::{BeginError, Ending, Lease, NewOperation, Progress, Wished};
+use secrecy::{ExposeSecret, SecretString};
+pub use session::{SessionRow, session_key};
+use sqlx::{
+    PgPool,
+    postgres::{PgConnectOptions, PgPoolOptions},
+};
+pub use status_link::LinkTarget;
+pub use unreadable::UnreadableRows;
+pub use znode_change::{Incarnation, Undo};
+
+// Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
+const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
+
+/// How long a request may wait for a connection: without Postgres, pages must not wait longer than this for what they can do without.
+const ACQUIRE: Duration = Duration::from_secs(2);
+
+/// Postgres. Cloning is cheap.
+#[derive(Clone, Debug)]
+pub struct Store {
+    pool: PgPool,
+    /// The rows that were left out of results, or that failed a request.
+    pub unreadable: UnreadableRows,
+}
+
+impl Store {
+    /// A store that connects when it is first asked, so that the panel starts and reads without Postgres. Fails only on a URL that is none.
+    pub fn connect_lazy(url: &SecretString) -> Result<Self> {
+        let options = PgConnectOptions::from_str(url.expose_secret())
+            .map_err(|source| Error::failed("read the database URL", source))?
+            .application_name("menagerie")
+            .options([("statement_timeout", "4s"), ("lock_timeout", "3s")]);
+        let pool = PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE).connect_lazy_with(options);
+        Ok(Self { pool, unreadable: UnreadableRows::default() })
+    }
+
+    /// Asks Postgres whether it answers.
+    pub async fn ping(&self) -> Result<()> {
+        ask("ask Postgres whether it answers", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
+        Ok(())
+    }
+
+    /// Collects rows of which none may be left out. One that can't be read fails the request, and is recorded by its value.
+    fn all_or_error<T>(&self, table: &'static str, rows: impl Iterator<Item = Result<T>>) -> Result<Vec<T>> {
+        rows.map(|row| self.required(table, row)).collect()
+    }
+
+    /// The same for one row.
+    fn required<T>(&self, table: &'static str, row: Result<T>) -> Result<T> {
+        if let Err(error @ Error::Unreadable { value, .. }) = &row {
+            self.unreadable.record(table, format_args!("with the value {value:?}"), error);
+        }
+        row
+    }
+
+    /// Gives all connections back.
+    pub async fn close(&self) {
+        self.pool.close().await;
+    }
+}
+
+/// A text as Postgres can keep it: without NUL, and of at most `limit` characters. People type into these.
+fn storable(text: &str, limit: usize) -> String {
+    text.chars().take(limit).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::storable;
+
+    #[test]
+    fn what_postgres_cannot_keep_is_replaced_and_the_rest_cut() {
+        assert_eq!(storable("a\0b", 10), "a\u{fffd}b");
+        assert_eq!(storable("äöü", 2), "äö");
+    }
+}

@@ -1,0 +1,78 @@
+//! Brings the schema up to date with the migrations embedded in the binary. Never goes back.
+
+use std::time::Duration;
+
+use sqlx::{Connection, PgConnection, migrate::Migrator, postgres::PgPoolOptions};
+
+use super::{ACQUIRE, Error, Result, Store, error::ask};
+
+static MIGRATIONS: Migrator = sqlx::migrate!("../../migrations");
+
+impl Store {
+    /// Connects once, and says to whom. The pool only knows that it has waited for nothing; this knows why.
+    pub async fn reach(&self) -> Result<String> {
+        self.reach_within(ACQUIRE).await
+    }
+
+    /// The same for whoever has more patience than a request.
+    pub async fn reach_within(&self, patience: Duration) -> Result<String> {
+        let options = self.pool.connect_options();
+        let place = match options.get_socket() {
+            Some(folder) => folder.display().to_string(),
+            None => format!("{}:{}", options.get_host(), options.get_port()),
+        };
+        let connected = async {
+            let mut connection = PgConnection::connect_with(&options).await?;
+            let found = sqlx::query!(
+                r#"select current_setting('server_version') as "version!", current_user::text as "role!",
+                          coalesce((select ssl from pg_stat_ssl where pid = pg_backend_pid()), false) as "has_tls!""#
+            );
+            let found = found.fetch_one(&mut connection).await?;
+            let tls = if found.has_tls { "by TLS" } else { "without TLS" };
+            let said = format!("PostgreSQL {} at {place}, as {}, {tls}", found.version, found.role);
+            // Whoever lends one connection to many gives this one what the first has prepared.
+            let mut another = PgConnection::connect_with(&options).await?;
+            sqlx::query!("select 1 as one").fetch_one(&mut another).await?;
+            tokio::try_join!(connection.close(), another.close())?;
+            Ok(said)
+        };
+        let answer = tokio::time::timeout(patience, connected).await.unwrap_or_else(|_| {
+            let silence = format!("no answer within {} s", patience.as_secs());
+            Err(sqlx::Error::Io(std::io::Error::new(std::io::ErrorKind::TimedOut, silence)))
+        });
+        answer.map_err(|source| Error::unreached(place.clone(), source))
+    }
+
+    /// The newest migration of this program.
+    pub fn newest_known() -> i64 {
+        MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default()
+    }
+
+    /// Applies what is missing. May be called again and by several replicas at once: Postgres' advisory lock lets one work at a time. A schema
+    /// that is up to date is left alone, so a role that may not change it can serve on it; so is that of a later version.
+    pub async fn migrate(&self) -> Result<()> {
+        if self.newest_applied().await?.is_some_and(|applied| applied >= Self::newest_known()) {
+            return Ok(());
+        }
+        // A connection of its own: a migration may take longer than a page may wait.
+        let options = (*self.pool.connect_options()).clone().options([("statement_timeout", "0"), ("lock_timeout", "0")]);
+        let alone = PgPoolOptions::new().max_connections(1).acquire_timeout(ACQUIRE).connect_lazy_with(options);
+        let applied = MIGRATIONS.run(&alone).await.map_err(Error::Migrate);
+        alone.close().await;
+        applied
+    }
+
+    /// The newest applied version. The table is sqlx' own, and not there before the first migration: hence no checked query.
+    pub async fn newest_applied(&self) -> Result<Option<i64>> {
+        let is_there = ask(
+            "look for the table of migrations",
+            sqlx::query_scalar!(r#"select to_regclass('_sqlx_migrations') is not null as "is_there!""#).fetch_one(&self.pool),
+        )
+        .await?;
+        if !is_there {
+            return Ok(None);
+        }
+        let newest = sqlx::query_scalar::<_, Option<i64>>("select max(version) from _sqlx_migrations where success");
+        ask("read the newest migration", newest.fetch_one(&self.pool)).await
+    }
+}

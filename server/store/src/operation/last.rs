@@ -1,0 +1,26 @@
+//! How an operation went the last time.
+
+use menagerie_model::{EnsembleName, action::ActionKind, plan::LastTime};
+
+use crate::{Result, Store, error::ask, storable};
+
+impl Store {
+    /// The newest operation of that kind on the ensemble that succeeded.
+    pub async fn last_time(&self, ensemble: &EnsembleName, action: ActionKind) -> Result<Option<LastTime>> {
+        let row = sqlx::query!(
+            r#"select started_at as "started_at!", ended_at as "ended_at!", longest_leaderless_ms from operation
+               where cluster = $1 and namespace = $2 and ensemble = $3 and action = $4 and state = 'succeeded' and started_at is not null
+               order by asked_at desc limit 1"#,
+            storable(&ensemble.cluster, 300),
+            storable(&ensemble.namespace, 300),
+            storable(&ensemble.name, 300),
+            action.key(),
+        );
+        let row = ask("read how an operation went the last time", row.fetch_optional(&self.pool)).await?;
+        Ok(row.map(|row| LastTime {
+            ended_at: row.ended_at.into(),
+            took_s: u32::try_from((row.ended_at - row.started_at).whole_seconds()).unwrap_or_default(),
+            longest_leaderless_ms: row.longest_leaderless_ms.map(i64::unsigned_abs),
+        }))
+    }
+}

@@ -1,0 +1,183 @@
+//! Operations in lists: those that are open, those of an ensemble, and a page of all.
+
+use menagerie_model::{
+    EnsembleName, OperationId, Timestamp,
+    access::Scope,
+    ensemble::timeline::{Entry, Event},
+    operation::{
+        OperationRow, OperationState,
+        page::{OperationQuery, OperationsPage},
+    },
+};
+use sqlx::types::Uuid;
+
+use super::record::ListedRow;
+use crate::{Result, Store, error::ask, scopes::ScopeColumns, storable};
+
+/// Operations on a page.
+const PAGE: i64 = 50;
+
+impl Store {
+    /// Every operation that holds an ensemble: one query for the whole fleet.
+    pub async fn open_operations(&self) -> Result<Vec<OperationRow>> {
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+             from operation where state in ('queued', 'running', 'paused') order by asked_at"
+        );
+        let rows = ask("read the open operations", rows.fetch_all(&self.pool)).await?;
+        // None may be left out: its ensemble would look free for another operation.
+        rows.into_iter().map(|row| self.read_operation_row(row)).collect()
+    }
+
+    /// The newest operations of an ensemble.
+    pub async fn operations_of(&self, ensemble: &EnsembleName, limit: u32) -> Result<Vec<OperationRow>> {
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+             from operation where cluster = $1 and namespace = $2 and ensemble = $3 order by asked_at desc limit $4",
+            storable(&ensemble.cluster, 300),
+            storable(&ensemble.namespace, 300),
+            storable(&ensemble.name, 300),
+            i64::from(limit),
+        );
+        Ok(self.readable_operations(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
+    }
+
+    /// Those that were asked for within a time, as entries of the timeline.
+    pub async fn operations_within(&self, ensemble: &EnsembleName, within: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+             from operation where cluster = $1 and namespace = $2 and ensemble = $3 and asked_at >= $4 and asked_at < $5 order by asked_at desc limit $6",
+            storable(&ensemble.cluster, 300),
+            storable(&ensemble.namespace, 300),
+            storable(&ensemble.name, 300),
+            within.start.to_datetime(),
+            within.end.to_datetime(),
+            i64::from(limit),
+        );
+        let entry = |row: ListedRow| {
+            let at = Timestamp::from(row.asked_at).whole_second();
+            (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
+        };
+        Ok(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
+    }
+
+    /// One page of the operations within those scopes, newest first. A state that is none filters nothing; a page beyond the last is the last.
+    pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope], now: Timestamp) -> Result<OperationsPage> {
+        let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
+        let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
+        let scopes = ScopeColumns::of(scopes);
+        let matched = self.count_operations(state, ensemble.as_deref(), &scopes).await?;
+        let last = ((matched + PAGE - 1) / PAGE).max(1);
+        let page = query.page.trim().parse::<i64>().unwrap_or(1).clamp(1, last);
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+             from operation o
+             where ($1::text is null or state = $1)
+               and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+               and exists (
+                   select 1 from unnest($5::text[], $6::text[], $7::text[]) as s (cluster, namespace, ensemble)
+                   where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                     and (s.ensemble is null or s.ensemble = o.ensemble)
+                 )
+             order by asked_at desc, id desc limit $3 offset $4",
+            state,
+            ensemble,
+            PAGE,
+            (page - 1) * PAGE,
+            &scopes.clusters as _,
+            &scopes.namespaces as _,
+            &scopes.ensembles as _,
+        );
+        let rows = self.readable_operations(ask("read a page of operations", rows.fetch_all(&self.pool)).await?);
+        Ok(OperationsPage { rows, matched: matched as u32, page: page as u32, now })
+    }
+
+    /// Operations below an id, newest first: ids sort by the time of the request, so that pages neither miss nor repeat one.
+    pub async fn operations_below(
+        &self,
+        query: &OperationQuery,
+        scopes: &[Scope],
+        below: Option<&OperationId>,
+        limit: u32,
+    ) -> Result<Vec<OperationRow>> {
+        let mut below = below.and_then(|id| Uuid::parse_str(&id.0).ok());
+        let mut found = Vec::new();
+        // A short result means the end of the list, so rows that can't be read are made up for.
+        while found.len() < limit as usize {
+            let wanted = limit as usize - found.len();
+            let rows = self.operation_rows_below(query, scopes, below, wanted).await?;
+            let is_end = rows.len() < wanted;
+            below = rows.last().map(|row| row.id);
+            found.extend(self.readable_operations(rows));
+            if is_end {
+                break;
+            }
+        }
+        Ok(found)
+    }
+
+    async fn operation_rows_below(
+        &self,
+        query: &OperationQuery,
+        scopes: &[Scope],
+        below: Option<Uuid>,
+        limit: usize,
+    ) -> Result<Vec<ListedRow>> {
+        let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
+        let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
+        let scopes = ScopeColumns::of(scopes);
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+             from operation o
+             where ($1::text is null or state = $1)
+               and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+               and exists (
+                 select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
+                 where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                   and (s.ensemble is null or s.ensemble = o.ensemble)
+               )
+               and ($6::uuid is null or id < $6)
+             order by id desc limit $7",
+            state,
+            ensemble,
+            &scopes.clusters as _,
+            &scopes.namespaces as _,
+            &scopes.ensembles as _,
+            below,
+            limit as i64,
+        );
+        ask("read operations", rows.fetch_all(&self.pool)).await
+    }
+
+    async fn count_operations(&self, state: Option<&str>, ensemble: Option<&str>, scopes: &ScopeColumns) -> Result<i64> {
+        let count = sqlx::query_scalar!(
+            r#"select count(*) as "count!" from operation o
+               where ($1::text is null or state = $1)
+                 and ($2::text is null or position($2 in cluster || '/' || namespace || '/' || ensemble) > 0)
+                 and exists (
+                   select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
+                   where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                     and (s.ensemble is null or s.ensemble = o.ensemble)
+                 )"#,
+            state,
+            ensemble,
+            &scopes.clusters as _,
+            &scopes.namespaces as _,
+            &scopes.ensembles as _,
+        );
+        ask("count operations", count.fetch_one(&self.pool)).await
+    }
+
+    pub(super) fn read_operation_row(&self, row: ListedRow) -> Result<OperationRow> {
+        self.unreadable.check("operation", row.id, OperationRow::try_from(row))
+    }
+
+    fn readable_operations(&self, rows: Vec<ListedRow>) -> Vec<OperationRow> {
+        rows.into_iter().filter_map(|row| self.read_operation_row(row).ok()).collect()
+    }
+}

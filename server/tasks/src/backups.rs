@@ -1,0 +1,98 @@
+//! Backs up every ensemble when it is time: a few at once, but one per namespace, so that no team holds up the others.
+
+use std::{collections::HashMap, sync::Arc, time::Duration};
+
+use futures::{StreamExt, stream::FuturesUnordered};
+use menagerie_model::EnsembleName;
+use menagerie_service::Services;
+use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
+use tokio_util::sync::CancellationToken;
+use tracing::debug;
+
+/// How often it is looked what is due.
+const INTERVAL: Duration = Duration::from_secs(5);
+/// Ensembles that an operator is still making have other objects, and other names, from one moment to the next.
+const SETTLED: Duration = Duration::from_secs(30);
+
+/// Replicas of an earlier release may still add backups during an upgrade.
+const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
+
+const PARALLEL_BACKUPS: usize = 3;
+
+/// Makes them until told to stop. Without an archive there are none.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    if services.archive.is_some() {
+        stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), make(&services)) }).await;
+    }
+}
+
+async fn refresh(services: &Services) {
+    loop {
+        if let Err(error) = services.refresh_backups().await {
+            debug!("{}", error.chain());
+        }
+        sleep(INTERVAL).await;
+    }
+}
+
+async fn check_older(services: &Services) {
+    loop {
+        let checked = services.check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
+        sleep(if checked.is_ok() { CHECK_INTERVAL } else { INTERVAL }).await;
+    }
+}
+
+async fn make(services: &Services) {
+    let mut due: HashMap<EnsembleName, Instant> = HashMap::new();
+    let mut waiting: Vec<EnsembleName> = Vec::new();
+    let mut running: Vec<EnsembleName> = Vec::new();
+    let mut backups = FuturesUnordered::new();
+    let mut ticks = interval(INTERVAL);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        tokio::select! {
+            Some(ended) = backups.next() => running.retain(|name| *name != ended),
+            _ = ticks.tick() => {
+                let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
+                due = services.due_backups().into_iter().map(since).collect();
+                // Whoever waits keeps their place, so that one that keeps failing can't take the turns of others.
+                for (name, since) in &due {
+                    if since.elapsed() >= SETTLED && !waiting.contains(name) && !running.contains(name) {
+                        waiting.push(name.clone());
+                    }
+                }
+            }
+        }
+        while let Some(index) = next_to_start(&waiting, &running) {
+            let name = waiting.remove(index);
+            running.push(name.clone());
+            backups.push(back_up(services, name));
+        }
+    }
+}
+
+fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<usize> {
+    let is_free = |name: &EnsembleName| !running.iter().any(|other| other.cluster == name.cluster && other.namespace == name.namespace);
+    waiting.iter().position(is_free).filter(|_| running.len() < PARALLEL_BACKUPS)
+}
+
+async fn back_up(services: &Services, name: EnsembleName) -> EnsembleName {
+    if let Err(error) = services.back_up_when_due(&name).await {
+        debug!("{}", error.chain());
+    }
+    name
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_namespace_cannot_take_every_slot() {
+        let names = |all: &[(&str, &str)]| all.iter().map(|(team, name)| EnsembleName::new("alpha", *team, *name)).collect::<Vec<_>>();
+        let waiting = names(&[("slow", "second"), ("shop", "zk")]);
+        assert_eq!(next_to_start(&waiting, &[]), Some(0));
+        assert_eq!(next_to_start(&waiting, &names(&[("slow", "first")])), Some(1));
+        assert_eq!(next_to_start(&waiting, &names(&[("a", "zk"), ("b", "zk"), ("c", "zk")])), None);
+    }
+}

@@ -1,0 +1,60 @@
+//! Looks whether ensembles that this panel made leave the AdminServer's `snapshot` and `restore` open, as those of earlier releases do: their `zoo.cfg` is in a
+//! ConfigMap, which nobody watches. It is read once, and where they are open again and again, until somebody has closed them.
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use menagerie_model::{
+    EnsembleStatus, Permission,
+    action::setting::{SettingsHome, SettingsObject},
+    ensemble::release,
+};
+use menagerie_service::Services;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+
+/// How often it is looked whether something is to be read, and how much of it is read then.
+const INTERVAL: Duration = Duration::from_secs(5);
+const EACH_TIME: usize = 8;
+/// What was open, or could not be read, is read again after so long.
+const AGAIN: Duration = Duration::from_secs(60);
+const NEEDS: [Permission; 1] = [Permission::of("get", "", "configmaps")];
+
+/// Looks until told to stop.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    // By uid; without a moment it is not read again.
+    let mut read: HashMap<String, Option<Instant>> = HashMap::new();
+    loop {
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = sleep(INTERVAL) => {}
+        }
+        let statuses = services.present.board.statuses();
+        let there: HashSet<&str> = statuses.iter().map(|status| status.uid.as_str()).collect();
+        read.retain(|uid, at| at.is_none_or(|at| at.elapsed() < AGAIN) && there.contains(uid.as_str()));
+        let unread = statuses.iter().filter(|status| !read.contains_key(&status.uid));
+        let due: Vec<_> = unread.filter_map(|status| Some((status, kept(status)?))).take(EACH_TIME).collect();
+        for (status, object) in due {
+            let is_closed = look(&services, status, &object).await == Some(false);
+            read.insert(status.uid.clone(), (!is_closed).then(Instant::now));
+        }
+    }
+}
+
+/// The ConfigMap of an ensemble that this panel made, where its members serve and have these commands.
+fn kept(status: &EnsembleStatus) -> Option<SettingsObject> {
+    let matters = status.leader.is_some() && status.version.as_deref().is_some_and(release::has_copies);
+    SettingsObject::of(status, &status.name.name).filter(|object| matters && object.home == SettingsHome::ConfigMap)
+}
+
+/// Whether they are open; `None` where that cannot be read.
+async fn look(services: &Services, status: &EnsembleStatus, object: &SettingsObject) -> Option<bool> {
+    let name = &status.name;
+    let cluster = services.clusters.find(&name.cluster).filter(|cluster| cluster.gives(&NEEDS, &name.namespace))?;
+    let open = cluster.leaves_copies_open(&name.namespace, object).await.ok()??;
+    services.present.read_copies(name, open, services.clock.now());
+    Some(open)
+}

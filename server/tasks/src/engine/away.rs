@@ -1,0 +1,60 @@
+//! Taking one member's pod away. The guards pass right before each try, and where a disruption budget says "not now" it is waited for.
+
+use std::time::Duration;
+
+use menagerie_kubernetes::Evicted;
+use menagerie_model::{
+    MyId,
+    operation::{Condition, Trouble},
+    plan::Step,
+};
+use tokio::time::Instant;
+
+use super::{
+    conditions::check,
+    guard::{self, Target},
+    halt::Halt,
+    look::Look,
+    run::Run,
+    scale::stateful_set,
+};
+
+/// Between two tries: a budget is counted anew when a pod becomes Ready, or a drain has ended.
+const AGAIN: Duration = Duration::from_secs(3);
+
+/// Has the pod with this uid go. One that does not serve is deleted: no budget protects what is lost, and some would keep it for ever.
+pub(super) async fn take(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str, &str)) -> Result<(), Halt> {
+    let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
+    loop {
+        guard::pass(run, Target::Member(myid)).await?;
+        let serves = run.look().await?.and_then(|look| look.member(myid).map(|member| member.state.serves()));
+        let gone = if serves == Some(true) {
+            cluster.evict_pod(&namespace, &stateful_set(run), pod, uid).await
+        } else {
+            cluster.delete_pod(&namespace, pod, uid, false).await.map(Evicted::Gone)
+        };
+        match gone {
+            Ok(Evicted::Gone(_)) => return Ok(()),
+            Ok(Evicted::NotNow { message }) => {
+                run.keep(vec![check(Condition::BudgetAllows, false, message, run.services.clock.now())]).await?;
+                if Instant::now() >= run.deadline {
+                    let after_s = run.services.config.operation.step_timeout_s;
+                    return Err(Halt::Guarded(Trouble::TimedOut { condition: Condition::BudgetAllows, after_s }));
+                }
+                run.sleep(AGAIN).await?;
+            }
+            Err(error) => run.later(error).await?,
+        }
+    }
+}
+
+/// The pod that a smaller ensemble has no more use for ends for nobody on a node that is lost, unless Kubernetes is told not to wait.
+pub(super) async fn end_on_lost_node(run: &mut Run<'_>, look: &Look) -> Result<(), Halt> {
+    let (Step::StopMember { pod, .. } | Step::ShrinkByOwner { pod, .. }) = &run.progress.steps[run.at].step else { return Ok(()) };
+    let Some(left) = look.pod(pod).filter(|left| left.terminating) else { return Ok(()) };
+    let (cluster, namespace, pod) = (run.cluster()?, run.name.namespace.clone(), pod.clone());
+    if left.node.as_deref().is_some_and(|node| cluster.node_is_lost(node) == Some(true)) {
+        run.answered(|| cluster.end_pod(&namespace, &pod, &left.uid, true)).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,238 @@
+//! One operation, step after step. Between two steps it asks what people want; before and after each it keeps the record.
+
+use std::{sync::Arc, time::Duration};
+
+use menagerie_kubernetes::Cluster;
+use menagerie_model::{
+    EnsembleName, Operation, OperationId, Timestamp,
+    operation::{Condition, OperationWish, StepState, Trouble},
+    plan::{Plan, Step},
+};
+use menagerie_service::Services;
+use menagerie_store::{Lease, Progress};
+use tokio::time::{Instant, sleep};
+use tokio_util::sync::CancellationToken;
+use tracing::warn;
+
+use super::{
+    alone, back, by_owner, create, delete, halt::Halt, held, observe::Leaders, pods, repair, replace, restart, rollout, scale, settings,
+    stop, trigger, upgrade, votes,
+};
+
+/// Between two tries to reach Postgres. The heartbeat decides when it has been away for too long.
+pub(super) const RETRY: Duration = Duration::from_secs(1);
+
+const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
+
+/// An operation under way.
+pub(super) struct Run<'a> {
+    pub services: &'a Services,
+    pub name: EnsembleName,
+    pub plan: Plan,
+    pub stop: &'a CancellationToken,
+    pub progress: Progress,
+    /// The step under way.
+    pub at: usize,
+    /// When the step under way must be done.
+    pub deadline: Instant,
+    /// Since when the ensemble is not in memory, and since when a voter that should serve does not.
+    pub absent_since: Option<Instant>,
+    pub lost_since: Option<Instant>,
+    /// For how long a member may be cut off before ZooKeeper notices, once that was read.
+    pub notices_after_s: Option<u16>,
+    /// Since when a new pod waits for a node.
+    pub unplaced_since: Option<Timestamp>,
+    pub holder: &'a str,
+    pub id: OperationId,
+    /// Who asked for it, and when.
+    pub asked_by: String,
+    pub asked_at: Timestamp,
+    leaders: Leaders,
+    /// When it last asked whether somebody wants to abort.
+    abort_checked_at: Instant,
+}
+
+impl<'a> Run<'a> {
+    /// Takes up an operation where its record stands.
+    pub fn new(services: &'a Services, holder: &'a str, operation: Operation, stop: &'a CancellationToken) -> Self {
+        let leaders = Leaders::from(&operation, services.clock.now());
+        let made = operation.steps.iter().find_map(|record| record.made.clone());
+        Self {
+            services,
+            name: operation.row.ensemble,
+            plan: Plan { uid: made.unwrap_or(operation.plan.uid), ..operation.plan },
+            stop,
+            progress: Progress {
+                steps: operation.steps,
+                longest_leaderless_ms: operation.longest_leaderless_ms,
+                elections: operation.elections,
+            },
+            at: 0,
+            deadline: Instant::now(),
+            absent_since: None,
+            lost_since: None,
+            notices_after_s: None,
+            unplaced_since: None,
+            leaders,
+            abort_checked_at: Instant::now(),
+            holder,
+            id: operation.row.id,
+            asked_by: operation.row.asked_by,
+            asked_at: operation.row.asked_at,
+        }
+    }
+
+    /// Does what is left, and records how it ends.
+    pub async fn finish(&mut self) -> Halt {
+        let halt = self.steps().await;
+        if !matches!(halt, Halt::Stopping | Halt::LeaseLost) {
+            alone::leave(self).await;
+        }
+        self.settle(halt).await
+    }
+
+    async fn steps(&mut self) -> Halt {
+        let mut is_alone = false;
+        for at in 0..self.progress.steps.len() {
+            self.at = at;
+            if matches!(self.progress.steps[at].state, StepState::Done | StepState::Skipped) {
+                continue;
+            }
+            if let Err(halt) = self.between().await {
+                return halt;
+            }
+            if !is_alone && let Err(halt) = alone::take(self).await {
+                return halt;
+            }
+            is_alone = true;
+            if let Err(halt) = self.step().await {
+                return halt;
+            }
+        }
+        Halt::Succeeded
+    }
+
+    /// What people ask for is carried out here, unless the ensemble would be left resting at two voters.
+    async fn between(&mut self) -> Result<(), Halt> {
+        let wish = self.save().await?;
+        let may_rest = self.at == 0 || self.plan.may_rest_after(self.at - 1);
+        match wish {
+            Some(OperationWish::Pause) if may_rest => Err(Halt::Paused),
+            Some(OperationWish::Abort) if may_rest => Err(Halt::Aborted),
+            _ => Ok(()),
+        }
+    }
+
+    /// Ends a step that only waits for members, if somebody aborted. That leaves the ensemble as the step's timeout would.
+    ///
+    /// A wait for an operator's rollout goes on: the operator would, and the next operation must not begin beside it.
+    pub async fn check_abort(&mut self) -> Result<(), Halt> {
+        let record = &self.progress.steps[self.at];
+        let waits_for_members = matches!(
+            record.step,
+            Step::RestartMember { .. }
+                | Step::ReplaceMember { .. }
+                | Step::StartMember { .. }
+                | Step::StartAll { .. }
+                | Step::AwaitServing { .. }
+                | Step::Watch { .. }
+        );
+        let may_end = waits_for_members && record.state == StepState::Running && self.plan.may_rest_after(self.at);
+        if may_end && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
+            self.abort_checked_at = Instant::now();
+            if self.save().await? == Some(OperationWish::Abort) {
+                return Err(Halt::Aborted);
+            }
+        }
+        Ok(())
+    }
+
+    async fn step(&mut self) -> Result<(), Halt> {
+        restart::put_leader_last(self);
+        let now = self.services.clock.now();
+        let record = &mut self.progress.steps[self.at];
+        record.state = StepState::Running;
+        record.started_at.get_or_insert(now);
+        let step = record.step.clone();
+        (self.lost_since, self.unplaced_since) = (None, None);
+        self.renew_deadline();
+        self.save().await?;
+        match step {
+            Step::CheckAgain => held::check_again(self).await,
+            Step::RestartMember { myid, pod, uid, .. } => restart::restart_member(self, myid, &pod, &uid).await,
+            Step::StartMember { myid, .. } => scale::start_member(self, myid).await,
+            Step::GiveVote { .. } => votes::give(self).await,
+            Step::TakeVote { .. } => votes::take(self).await,
+            Step::StopMember { myid, pod } => scale::stop_member(self, myid, &pod).await,
+            Step::GrowByOwner { myid, members, .. } => by_owner::grow(self, myid, members).await,
+            Step::ShrinkByOwner { myid, pod, members, .. } => by_owner::shrink(self, myid, &pod, members).await,
+            Step::DeleteVolume { claim } => scale::delete_volume(self, &claim).await,
+            Step::DeleteObject { object, stateful_sets } => delete::delete_object(self, &object, &stateful_sets).await,
+            Step::RemoveFinalizer { object, finalizer } => delete::remove_finalizer(self, &object, &finalizer).await,
+            Step::DeleteBeside { secret } => delete::delete_beside(self, secret).await,
+            Step::WriteObjects { count } => create::write_objects(self, count).await,
+            Step::AwaitServing { voters } => create::await_serving(self, voters).await,
+            Step::WriteSettings { object } => settings::write(self, &object).await,
+            Step::WritePodTemplate { object } => pods::write(self, &object).await,
+            Step::AwaitPods { object } => pods::await_pods(self, &object).await,
+            Step::StopAll { members, .. } => stop::stop_all(self, members).await,
+            Step::StartAll { members, .. } => stop::start_all(self, members).await,
+            Step::Watch { seconds } => create::watch(self, seconds).await,
+            Step::WriteImage { image, .. } => upgrade::write_image(self, &image).await,
+            Step::PutImageBack { image, .. } => repair::put_image_back(self, &image).await,
+            Step::ClearUpgrade { image, .. } => repair::clear_upgrade(self, &image).await,
+            Step::PutTemplateBack { revision, .. } => back::put_template_back(self, &revision).await,
+            Step::PutSettingsBack { object, changes } => back::put_settings_back(self, &object, &changes).await,
+            Step::ReplacePods { pods } => back::replace_pods(self, &pods).await,
+            Step::ReplaceMember { lost } => replace::replace_member(self, &lost).await,
+            Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
+            Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
+            Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,
+        }?;
+        let now = self.services.clock.now();
+        let record = &mut self.progress.steps[self.at];
+        (record.state, record.ended_at) = (StepState::Done, Some(now));
+        Ok(())
+    }
+
+    /// The Kubernetes cluster of the ensemble; one that was taken out of the configuration is as good as gone.
+    pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
+        self.services.clusters.find(&self.name.cluster).cloned().ok_or(Halt::Failed(Trouble::EnsembleGone))
+    }
+
+    /// The ensemble is the object with this uid, from now on and for every engine after this one.
+    pub fn made(&mut self, uid: String) {
+        self.progress.steps[self.at].made = Some(uid.clone());
+        self.plan.uid = uid;
+    }
+
+    /// The step, or the member that it has come to, has its whole time again.
+    pub fn renew_deadline(&mut self) {
+        self.deadline = Instant::now() + Duration::from_secs(u64::from(self.services.config.operation.step_timeout_s));
+    }
+
+    /// Fails the step when its time is over.
+    pub fn in_time(&self, condition: Condition) -> Result<(), Halt> {
+        let after_s = self.services.config.operation.step_timeout_s;
+        if Instant::now() < self.deadline { Ok(()) } else { Err(Halt::Failed(Trouble::TimedOut { condition, after_s })) }
+    }
+
+    /// Keeps what is known so far, and says what people ask for. Waits while Postgres is away: nothing is done without a record.
+    pub async fn save(&mut self) -> Result<Option<OperationWish>, Halt> {
+        self.leaders.tell(&self.services.present, self.services.clock, &mut self.progress);
+        loop {
+            match self.services.store.save_progress(&self.id, self.holder, &self.progress).await {
+                Ok(Lease::Held { wish }) => {
+                    self.services.operations_changed();
+                    return Ok(wish);
+                }
+                Ok(Lease::Lost) => return Err(Halt::LeaseLost),
+                Err(error) => warn!(operation.id = %self.id, error = %error, "could not save the progress of operation {}", self.id),
+            }
+            if self.stop.is_cancelled() {
+                return Err(Halt::Stopping);
+            }
+            sleep(RETRY).await;
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! Giving and taking votes by `reconfig`, always against the configuration that was read just before. All votes of a step change in one commit:
+//! between two an ensemble could rest at an even number of voters. A server gets its vote only once it is synced: ZooKeeper itself would accept
+//! one that does not run. What is not answered is looked up; only what ZooKeeper refuses ends a step.
+
+mod signed;
+
+use menagerie_model::{
+    MyId,
+    operation::{Check, Condition, StepRecord, Trouble},
+};
+use menagerie_zookeeper::{
+    config::EnsembleConfig,
+    reconfig::{ReconfigError, SuperUser},
+};
+
+use self::signed::{Key, Signed, key, read};
+use super::{
+    conditions::{self, check},
+    halt::Halt,
+    look::Look,
+    run::Run,
+    scale,
+};
+
+/// Gives synced joiners their votes.
+pub(super) async fn give(run: &mut Run<'_>) -> Result<(), Halt> {
+    let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: true };
+    let key = key(run).await?;
+    if !is_so(run, &key, &wish).await? {
+        run.until(0, |look| scale::all_joined(look, &wish.myids)).await?;
+    }
+    change(run, &key, &wish).await
+}
+
+/// Takes members' votes. They go on as servers without one until their pods are stopped; a leader among them hands over first.
+pub(super) async fn take(run: &mut Run<'_>) -> Result<(), Halt> {
+    let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: false };
+    let key = key(run).await?;
+    change(run, &key, &wish).await
+}
+
+/// Takes the votes that these members still have: their operator left them behind, or somebody gave them back since the plan's own step took them.
+pub(super) async fn take_left(run: &mut Run<'_>, myids: Vec<MyId>) -> Result<(), Halt> {
+    let key = key(run).await?;
+    change(run, &key, &Wish { myids, to_vote: false }).await
+}
+
+/// Who votes by the ensemble's own configuration, which everybody may read.
+pub(super) async fn committed(run: &mut Run<'_>) -> Result<Vec<MyId>, Halt> {
+    loop {
+        match read(run, &Key::Nothing).await {
+            Ok(signed) => return Ok(signed.config.voters()),
+            Err(error) => look_later(run, error).await?,
+        }
+    }
+}
+
+/// Who shall have a vote, or none.
+struct Wish {
+    myids: Vec<MyId>,
+    to_vote: bool,
+}
+
+impl Wish {
+    fn is_met_by(&self, config: &EnsembleConfig) -> bool {
+        let voters = config.voters();
+        self.myids.iter().all(|myid| voters.contains(myid) == self.to_vote)
+    }
+
+    /// The one change of the configuration that is left to be made.
+    async fn write(&self, user: &SuperUser, config: &EnsembleConfig, ensemble: &str) -> Result<EnsembleConfig, ReconfigError> {
+        let voters = config.voters();
+        let left: Vec<MyId> = self.myids.iter().copied().filter(|myid| voters.contains(myid) != self.to_vote).collect();
+        if !self.to_vote {
+            return user.remove_voters(&left, config.version).await;
+        }
+        let lines: Option<Vec<String>> = left.iter().map(|myid| line(config, ensemble, *myid)).collect();
+        user.add_voters(&lines.ok_or(ReconfigError::NoConfig)?, config.version).await
+    }
+}
+
+/// The members of a step, and those of the steps of its kind right behind it: plans of an earlier release have a step for each vote.
+fn together(steps: &[StepRecord], at: usize) -> Vec<MyId> {
+    let gives = steps.get(at).and_then(|record| record.step.votes()).map(|(gives, _)| gives);
+    let same = steps.iter().skip(at).map_while(|record| record.step.votes().filter(|(kind, _)| Some(*kind) == gives));
+    same.flat_map(|(_, myids)| myids).collect()
+}
+
+/// Whether the ensemble's own configuration is as wished.
+async fn is_so(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<bool, Halt> {
+    loop {
+        match read(run, key).await {
+            Ok(signed) => return Ok(wish.is_met_by(&signed.config)),
+            Err(error) => look_later(run, error).await?,
+        }
+    }
+}
+
+/// Changes the configuration unless it is as wished, and waits until the members agree with it. Each round begins with what the ensemble says: after
+/// a lost answer, and also after a refusal, the change may be there.
+async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
+    let (mut guarded, mut refused) = (false, None);
+    let voters = loop {
+        let Signed { user, config, through } = match read(run, key).await {
+            Ok(signed) => signed,
+            Err(error) => {
+                look_later(run, error).await?;
+                continue;
+            }
+        };
+        if wish.is_met_by(&config) {
+            run.keep(vec![view(&config, run)]).await?;
+            break config.voters().len() as u16;
+        }
+        match refused.take() {
+            Some(error) => look_later(run, error).await?,
+            // The session is not kept over a wait that may be long: it is made anew, and the configuration read again.
+            None if !guarded => {
+                drop((user, through));
+                scale::pass(run).await?;
+                if wish.to_vote {
+                    // The guards may have taken their time.
+                    run.until(0, |look| scale::all_joined(look, &wish.myids)).await?;
+                }
+                guarded = true;
+            }
+            None => refused = wish.write(&user, &config, &run.name.name).await.err(),
+        }
+    };
+    settle(run, wish, voters).await
+}
+
+/// The members' own answers follow the new configuration: its voters, one leader, all synced.
+async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt> {
+    run.until(0, |look: &Look| {
+        let votes = |myid: &MyId| look.member(*myid).is_some_and(menagerie_model::Member::votes);
+        let agrees = wish.myids.iter().all(|myid| votes(myid) == wish.to_vote);
+        let view = look.status.members.iter().filter(|member| member.votes()).map(|member| member.myid.to_string());
+        vec![
+            check(Condition::VotingView, agrees, view.collect::<Vec<_>>().join(", "), look.at),
+            conditions::one_leader(look, voters),
+            conditions::synced(look),
+        ]
+    })
+    .await
+}
+
+/// An answer that was lost, or a reconfig of somebody else that is under way: looked at again in a moment, as long as the step may take. What ZooKeeper
+/// refuses ends the step.
+async fn look_later(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
+    let refused = || Halt::Failed(Trouble::ReconfigRefused { error: error.word().to_owned() });
+    if !error.passes() {
+        return Err(refused());
+    }
+    run.in_time(Condition::VotingView).map_err(|late| if error.is_answer() { refused() } else { late })?;
+    tracing::info!(ensemble.name = %run.name, error = %error, "will look at the configuration again");
+    run.pause().await
+}
+
+fn view(config: &EnsembleConfig, run: &Run<'_>) -> Check {
+    let voters: Vec<String> = config.voters().iter().map(ToString::to_string).collect();
+    check(Condition::VotingView, true, voters.join(", "), run.services.clock.now())
+}
+
+/// The joiner's line, after the pattern of a member that has one: hosts differ by the pod's name only.
+fn line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
+    let host = |myid: MyId| format!("{ensemble}-{}.", myid.saturating_sub(1));
+    let rest = config.servers.iter().find_map(|server| server.address.strip_prefix(&host(server.myid)))?;
+    let rest = rest.replacen(":observer", ":participant", 1);
+    Some(format!("server.{myid}={}{rest}", host(myid)))
+}
+
+#[cfg(test)]
+mod tests;

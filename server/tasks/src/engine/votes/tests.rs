@@ -1,0 +1,70 @@
+use menagerie_model::{
+    MyId,
+    operation::{StepRecord, StepState},
+    plan::Step,
+};
+use menagerie_zookeeper::config;
+
+use super::{Wish, line, together};
+
+const TWO: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\n\
+    server.2=zk-orders-1.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
+
+#[test]
+fn a_joiners_line_follows_the_pattern_of_the_others() {
+    let config = config::parse(TWO).unwrap();
+    let expected = "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
+    assert_eq!(line(&config, "zk-orders", 4).as_deref(), Some(expected));
+    assert_eq!(line(&config, "other", 4), None, "names that follow another rule are not guessed at");
+}
+
+#[test]
+fn a_wish_is_met_when_every_one_of_its_servers_is_as_wished() {
+    let config = config::parse(TWO).unwrap();
+    let met = |myids: &[MyId], to_vote| Wish { myids: myids.to_vec(), to_vote }.is_met_by(&config);
+    assert!(met(&[1, 2], true) && met(&[3], false));
+    assert!(!met(&[2, 3], true) && !met(&[2, 3], false));
+}
+
+fn records(steps: &[Step]) -> Vec<StepRecord> {
+    let record = |step: &Step| StepRecord {
+        step: step.clone(),
+        state: StepState::Waiting,
+        started_at: None,
+        ended_at: None,
+        checks: vec![],
+        held: None,
+        made: None,
+    };
+    steps.iter().map(record).collect()
+}
+
+/// As they were stored by a release whose steps had one member each.
+fn stored(text: &str) -> Step {
+    serde_json::from_str(text).unwrap()
+}
+
+#[test]
+fn votes_that_an_earlier_release_planned_one_by_one_change_in_one_commit() {
+    let grown = records(&[
+        Step::StartMember { myid: 3, pod: "zk-2".into() },
+        stored(r#"{"step": "give_vote", "myid": 2}"#),
+        stored(r#"{"step": "give_vote", "myid": 3}"#),
+        Step::Watch { seconds: 30 },
+    ]);
+    assert_eq!((together(&grown, 1), together(&grown, 2)), (vec![2, 3], vec![3]));
+    let shrunk = records(&[
+        stored(r#"{"step": "take_vote", "myid": 3, "leads": false}"#),
+        stored(r#"{"step": "take_vote", "myid": 2, "leads": true}"#),
+        Step::StopMember { myid: 3, pod: "zk-2".into() },
+    ]);
+    assert_eq!(together(&shrunk, 0), [3, 2]);
+    let apart = records(&[
+        stored(r#"{"step": "take_vote", "myid": 5, "leads": false}"#),
+        Step::StopMember { myid: 5, pod: "zk-4".into() },
+        stored(r#"{"step": "take_vote", "myid": 4, "leads": false}"#),
+    ]);
+    assert_eq!(together(&apart, 0), [5]);
+    let now = records(&[Step::GiveVote { myid: 4, also: vec![5] }]);
+    assert_eq!(together(&now, 0), [4, 5]);
+}

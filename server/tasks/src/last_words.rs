@@ -1,0 +1,122 @@
+//! Reads the log of members that do not serve, for why: a full volume, somebody else's id, a name that does not resolve. Once a minute each while it lasts, sooner at first, and
+//! those of members that serve only where the log of the one that is out says nothing.
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use futures::{StreamExt, stream};
+use menagerie_kubernetes::READ_LOG;
+use menagerie_model::{EnsembleStatus, Member, MemberState, Timestamp, ensemble::finding::Finding};
+use menagerie_service::Services;
+use menagerie_zookeeper::log;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::debug;
+
+/// How often it is looked whether a log is to be read, and how many are read then.
+const INTERVAL: Duration = Duration::from_secs(5);
+const EACH_TIME: usize = 8;
+const AT_ONCE: usize = 4;
+/// Read again after so long.
+const AGAIN: Duration = Duration::from_secs(60);
+/// The same while the cause is unknown and the alert is not sent yet. A log that was read while the server started doesn't have it.
+const RETRY_UNEXPLAINED: Duration = Duration::from_secs(10);
+/// A member that restarts is back before, in milliseconds.
+const OUT_MS: i64 = 15_000;
+/// From then on others are asked about it.
+const OUT_LONG_MS: i64 = 60_000;
+
+/// Reads until told to stop.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    // By the pod's uid.
+    let mut read: HashMap<String, Instant> = HashMap::new();
+    loop {
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = sleep(INTERVAL) => {}
+        }
+        read.retain(|_, at| at.elapsed() < AGAIN);
+        let (statuses, now) = (services.present.board.statuses(), services.clock.now());
+        let all = statuses.iter().flat_map(|status| telling(status, now).map(move |member| (status, member)));
+        let is_due = |status: &EnsembleStatus, member: &Member| {
+            read.get(uid(member)).is_none_or(|at| at.elapsed() >= read_interval(status, member, now))
+        };
+        let due: Vec<_> = all.filter(|(status, member)| is_due(status, member)).take(EACH_TIME).collect();
+        read.extend(due.iter().map(|(_, member)| (uid(member).to_owned(), Instant::now())));
+        stream::iter(due).for_each_concurrent(AT_ONCE, |(status, member)| learn(&services, status, member)).await;
+    }
+}
+
+fn uid(member: &Member) -> &str {
+    member.facts.as_ref().map_or("", |facts| &facts.uid)
+}
+
+fn read_interval(status: &EnsembleStatus, member: &Member, now: Timestamp) -> Duration {
+    let is_explained = status.findings.iter().flat_map(Finding::faulty).any(|myid| myid == member.myid);
+    if !is_explained && !member.state.serves() && !is_out(member, OUT_LONG_MS, now) { RETRY_UNEXPLAINED } else { AGAIN }
+}
+
+/// Members whose log may say why one does not serve.
+fn telling(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<Item = &Member> {
+    let out: Vec<&Member> = status.members.iter().filter(|member| is_out(member, OUT_MS, now)).collect();
+    let explained: HashSet<_> = status.findings.iter().flat_map(Finding::faulty).collect();
+    let puzzles = out.iter().any(|member| is_out(member, OUT_LONG_MS, now) && !explained.contains(&member.myid));
+    let serves = |member: &&Member| puzzles && member.facts.is_some() && member.state.serves();
+    let others = status.members.iter().filter(serves).collect::<Vec<_>>();
+    out.into_iter().chain(others)
+}
+
+/// One whose container never ran has logged nothing.
+fn is_out(member: &Member, ms: i64, now: Timestamp) -> bool {
+    let fails = matches!(member.state, MemberState::Down | MemberState::NotServing | MemberState::Starting);
+    let has_run = member.facts.as_ref().is_some_and(|facts| facts.phase != "Pending" || facts.restarts > 0);
+    fails && has_run && member.since.is_some_and(|since| since.plus_ms(ms) < now)
+}
+
+async fn learn(services: &Services, status: &EnsembleStatus, member: &Member) {
+    let (name, Some(facts)) = (&status.name, &member.facts) else { return };
+    let cluster = services.clusters.find(&name.cluster).filter(|cluster| cluster.gives(&[READ_LOG], &name.namespace));
+    let Some(cluster) = cluster else { return };
+    match cluster.last_lines(&name.namespace, &member.pod, facts.image.as_deref()).await {
+        Ok(lines) => {
+            let (words, now) = (log::read(&lines), services.clock.now());
+            services.present.probed(name, &member.pod, now, |memory| {
+                memory.belong_to(&facts.uid);
+                memory.last_words = Some((now, words));
+            });
+        }
+        Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "its log could not be read"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_state::ensembles::ensemble;
+
+    use super::*;
+
+    fn asked(status: &EnsembleStatus, now: Timestamp) -> Vec<u8> {
+        telling(status, now).map(|member| member.myid).collect()
+    }
+
+    #[test]
+    fn log_without_a_cause_is_read_again_before_the_alert() {
+        let out = ensemble("orders").voters(3).leader(2).not_serving(3).status();
+        let interval = |index: usize, ms| read_interval(&out, &out.members[index], out.members[2].since.unwrap().plus_ms(ms));
+        assert_eq!([interval(2, 20_000), interval(2, 61_000), interval(0, 61_000)], [RETRY_UNEXPLAINED, AGAIN, AGAIN]);
+    }
+
+    #[test]
+    fn only_who_stays_out_is_read_and_after_a_minute_those_who_may_know_why() {
+        let out = ensemble("orders").voters(3).leader(2).not_serving(3).status();
+        let later = |ms| out.members[2].since.unwrap().plus_ms(ms);
+        assert!(asked(&out, later(10_000)).is_empty());
+        assert_eq!(asked(&out, later(20_000)), [3]);
+        assert_eq!(asked(&out, later(61_000)), [3, 1, 2]);
+        let whole = ensemble("orders").voters(3).leader(2).status();
+        assert!(asked(&whole, later(61_000)).is_empty());
+    }
+}

@@ -1,0 +1,25 @@
+//! Keeps what people noted, and the credentials for ensembles, as Postgres has them, so that another replica's change counts here, too.
+
+use std::{sync::Arc, time::Duration};
+
+use menagerie_service::Services;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::debug;
+
+const INTERVAL: Duration = Duration::from_secs(5);
+
+/// Reads them until told to stop. Without Postgres they stay as they were.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    while !stop.is_cancelled() {
+        for read in [services.refresh_notes().await, services.refresh_credentials().await] {
+            if let Err(error) = read {
+                debug!("{}", error.chain());
+            }
+        }
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = sleep(INTERVAL) => {}
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! Reads from each cluster's Prometheus what the pods and volumes of members use.
+
+use std::{sync::Arc, time::Duration};
+
+use futures::future::join_all;
+use menagerie_core::{config::PrometheusConfig, error::Error};
+use menagerie_integrations::prometheus::{Prometheus, Usages};
+use menagerie_service::Services;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+
+const FIRST: Duration = Duration::from_secs(5);
+const AGAIN: Duration = Duration::from_secs(50);
+
+/// Reads until told to stop.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    stop.run_until_cancelled(join_all(services.config.prometheus.iter().map(|source| follow(&services, source)))).await;
+}
+
+async fn follow(services: &Services, source: &PrometheusConfig) {
+    let mut usages = Usages::default();
+    let mut was_failing = false;
+    let mut pause = FIRST;
+    loop {
+        sleep(pause).await;
+        let mut statuses = services.present.board.statuses();
+        statuses.retain(|status| status.name.cluster == source.cluster);
+        let mut namespaces: Vec<&str> = statuses.iter().map(|status| status.name.namespace.as_str()).collect();
+        namespaces.dedup();
+        if namespaces.is_empty() {
+            continue;
+        }
+        pause = AGAIN;
+        let refreshed = Prometheus(source).refresh(&mut usages, &namespaces).await;
+        match (std::mem::replace(&mut was_failing, refreshed.is_err()), refreshed) {
+            (true, Ok(())) => info!(cluster = source.cluster, "Prometheus answers again"),
+            (false, Err(error)) => {
+                warn!(cluster = source.cluster, "{}", Error::internal("could not read the usage of pods").because(error).chain())
+            }
+            _ => {}
+        }
+        for status in &statuses {
+            for member in &status.members {
+                let usage = usages.of(&status.name.namespace, member);
+                if usage != member.survey.usage {
+                    services.present.probed(&status.name, &member.pod, services.clock.now(), |memory| memory.survey.usage = usage);
+                }
+            }
+            tokio::task::yield_now().await;
+        }
+    }
+}

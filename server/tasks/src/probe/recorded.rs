@@ -1,0 +1,95 @@
+//! What answers of real members lead to, read as the product reads them and folded as it folds them.
+
+use menagerie_core::observed::{Answer, Mode, Startup};
+use menagerie_i18n::ENGLISH;
+use menagerie_model::{
+    EnsembleStatus, Health,
+    ensemble::{
+        finding::{Finding, SkippedBy},
+        member::Source,
+    },
+};
+use menagerie_state::ensembles::{Example, ensemble};
+use menagerie_zookeeper::{mntr, srvr};
+
+const SRVR: &str = include_str!("../../../zookeeper/src/fixtures/3.9.4-leader.srvr.txt");
+const MNTR: &str = include_str!("../../../zookeeper/src/fixtures/3.9.4-leader.mntr.txt");
+const SRVR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leader.srvr.txt");
+const MNTR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leader.mntr.txt");
+
+/// Three members that tell what one leader told; `from` is who told the second answer.
+fn three((srvr, mntr): (&str, &str), from: Source, startup: Startup) -> Example {
+    let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
+    let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
+    let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
+    modes.into_iter().fold(ensemble("orders").voters(3).started(startup), |example, (myid, mode)| {
+        example.answers(myid, Answer::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), from)
+    })
+}
+
+/// Appends the finding that the recorded release always causes.
+fn with_release(mut findings: Vec<Finding>) -> Vec<Finding> {
+    findings.push(Finding::ReleaseVulnerable { version: "3.9.4".into(), is_packaged: false });
+    findings
+}
+
+fn status(startup: Startup) -> EnsembleStatus {
+    three((SRVR, MNTR), Source::Mntr, startup).status()
+}
+
+#[test]
+fn data_that_takes_more_than_a_third_of_the_heap_is_named_and_more_than_half_degrades() {
+    // 214 MiB of paths and data, and 57 MiB for 200,020 znodes.
+    let crowded = |heap_mb| vec![Finding::HeapCrowded { data_mb: 271, heap_mb }];
+    for (heap_mb, health, findings) in [
+        (None, Health::Serves, vec![]),
+        (Some(815), Health::Serves, vec![]),
+        (Some(814), Health::Serves, crowded(814)),
+        (Some(542), Health::Serves, crowded(542)),
+        (Some(541), Health::Degraded, crowded(541)),
+    ] {
+        let status = status(Startup { heap_mb, ..Startup::default() });
+        assert_eq!((status.health, status.lacks_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
+        assert_eq!(status.findings, with_release(findings), "{heap_mb:?}");
+        let said = (ENGLISH.verdict)(&status, status.since);
+        assert_eq!(said.safe == "raise the heap in the pod template.", health == Health::Degraded, "{}", said.safe);
+    }
+}
+
+#[test]
+fn an_epoch_is_named_when_nine_tenths_of_it_are_used() {
+    for (zxid, findings) in [
+        ("0x100030d70", vec![]),
+        ("0x1e6666666", vec![]),
+        ("0x1e6666667", vec![Finding::EpochEnds { percent: 90 }]),
+        ("0x1fffffff0", vec![Finding::EpochEnds { percent: 99 }]),
+    ] {
+        let srvr = SRVR.replace("0x100030d70", zxid);
+        let status = three((&srvr, MNTR), Source::Mntr, Startup::default()).status();
+        assert_eq!((status.health, status.findings), (Health::Serves, with_release(findings)), "{zxid}");
+    }
+}
+
+#[test]
+fn acls_that_nobody_checks_are_named_and_change_no_verdict() {
+    for by in [SkippedBy::Operator, SkippedBy::Settings] {
+        let status = status(Startup { acls_skipped: Some(by), ..Startup::default() });
+        assert_eq!((status.health, status.findings), (Health::Serves, with_release(vec![Finding::AclsSkipped { by }])));
+    }
+}
+
+#[test]
+fn copies_are_called_open_only_where_an_admin_server_that_has_them_answers() {
+    let startup = |copies_open| Startup { copies_open, ..Startup::default() };
+    let is_named = |example: Example| {
+        let status = example.status();
+        assert_eq!(status.health, Health::Serves);
+        status.findings.contains(&Finding::CopiesOpen { port: 8080 })
+    };
+    let (newer, older) = ((SRVR, MNTR), (SRVR_3_8, MNTR_3_8));
+    assert!(is_named(three(newer, Source::Mntr, startup(true))), "it told the voting view");
+    assert!(is_named(three(newer, Source::AdminServer, startup(true)).without_an_admin_server()), "it told the figures");
+    assert!(!is_named(three(newer, Source::Mntr, startup(true)).without_an_admin_server()), "nobody has heard of it");
+    assert!(!is_named(three(newer, Source::AdminServer, startup(false))), "they may be switched off");
+    assert!(!is_named(three(older, Source::AdminServer, startup(true))), "3.8 has no such commands");
+}

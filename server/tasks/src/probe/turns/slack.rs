@@ -1,0 +1,46 @@
+//! How much longer than usual the members of calm ensembles wait for their turn. It grows with the fleet, so that polling costs the same from a thousand
+//! members to four thousand.
+
+use std::time::Duration;
+
+use menagerie_core::config::ProbeConfig;
+
+/// Up to so many members, all are polled at the usual intervals.
+const FEW: f64 = 1_000.0;
+/// The timeline takes an answer to `mntr` for three intervals.
+const MOST_FOR_MNTR: f64 = 2.0;
+
+/// Time beyond the usual intervals.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Slack {
+    pub srvr: Duration,
+    pub mntr: Duration,
+}
+
+impl Slack {
+    /// In a fleet of so many members.
+    pub fn of(config: &ProbeConfig, members: usize) -> Self {
+        let most = config.calm_interval_ms as f64 / config.srvr_interval_ms as f64;
+        let times = (members as f64 / FEW).min(most).max(1.0);
+        let beyond = |interval_ms, times: f64| Duration::from_millis(interval_ms).mul_f64(times - 1.0);
+        Self { srvr: beyond(config.srvr_interval_ms, times), mntr: beyond(config.mntr_interval_ms, times.min(MOST_FOR_MNTR)) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_grows_with_the_fleet_up_to_the_calm_interval_and_shortens_no_interval() {
+        let seconds = |config: &ProbeConfig, members| {
+            let slack = Slack::of(config, members);
+            (slack.srvr.as_secs_f64(), slack.mntr.as_secs_f64())
+        };
+        let usual = ProbeConfig::default();
+        assert_eq!([0, 1_000, 1_500, 50_000].map(|members| seconds(&usual, members)), [(0.0, 0.0), (0.0, 0.0), (1.0, 7.5), (6.0, 15.0)]);
+        for config in [ProbeConfig { calm_interval_ms: 0, ..usual.clone() }, ProbeConfig { srvr_interval_ms: 10_000, ..usual }] {
+            assert_eq!(seconds(&config, 50_000), (0.0, 0.0));
+        }
+    }
+}

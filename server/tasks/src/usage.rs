@@ -1,0 +1,39 @@
+//! Measures the tree of every healthy ensemble once a day, one after the other, so that its growth is known before anybody asks.
+
+use std::{collections::HashSet, sync::Arc, time::Duration};
+
+use menagerie_model::Health;
+use menagerie_service::Services;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::debug;
+
+/// Before each pass: a panel that has just started has more urgent things to ask.
+const INTERVAL: Duration = Duration::from_secs(900);
+/// Between two ensembles.
+const PAUSE: Duration = Duration::from_secs(2);
+
+/// Measures until told to stop.
+pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+    if services.config.znodes.measure_daily {
+        stop.run_until_cancelled(measure(&services)).await;
+    }
+}
+
+async fn measure(services: &Services) {
+    let mut tried = HashSet::new();
+    loop {
+        sleep(INTERVAL).await;
+        let today = services.clock.now().to_datetime().date();
+        tried.retain(|(day, _)| *day == today);
+        for name in services.present.names() {
+            let is_healthy = services.status_of(&name).is_ok_and(|status| status.health == Health::Serves);
+            if is_healthy && tried.insert((today, name.clone())) {
+                if let Err(error) = services.measure_daily(&name).await {
+                    debug!("{}", error.chain());
+                }
+                sleep(PAUSE).await;
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! The answer to the four letter word `conf`, of which the directories and some settings are read.
+
+use menagerie_core::observed::{Conf, Directories};
+use menagerie_model::ensemble::survey::REPORTED_SETTINGS;
+
+use super::refusal::{self, Refusal};
+
+/// What a server answered to `conf`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reply {
+    /// What it runs with.
+    Told(Conf),
+    /// It does not serve.
+    NotServing,
+    /// `conf` is not on the whitelist (the default from 3.5.3 on).
+    NotWhitelisted,
+}
+
+/// The text is not an answer of a ZooKeeper server.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("not an answer to conf: {0:?}")]
+pub struct NotConf(pub String);
+
+/// Reads the answer: a key and a value a line.
+pub fn parse(text: &str) -> Result<Reply, NotConf> {
+    match refusal::read(text) {
+        Some(Refusal::NotServing) => return Ok(Reply::NotServing),
+        Some(Refusal::NotWhitelisted) => return Ok(Reply::NotWhitelisted),
+        None => {}
+    }
+    let (data, log) = value(text, "dataDir").zip(value(text, "dataLogDir")).ok_or_else(|| NotConf(text.chars().take(80).collect()))?;
+    let settings = REPORTED_SETTINGS.map(|key| value(text, key)?.parse().ok());
+    Ok(Reply::Told(Conf { directories: Directories::new(data, log), settings }))
+}
+
+/// Whether nothing more is needed: the last of the settings has come, or it is one of the short answers. A standalone server ends before.
+pub fn complete(text: &str) -> bool {
+    let whole = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
+    value(whole, "syncLimit").is_some() || refusal::complete(text)
+}
+
+fn value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
+    text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('=')).filter(|value| !value.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LEADER: &str = include_str!("fixtures/3.8.0-leader.conf.txt");
+
+    #[test]
+    fn the_directories_are_read_without_the_folder_of_the_format() {
+        let directories = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
+        assert_eq!(parse(LEADER), Ok(Reply::Told(Conf { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
+    }
+
+    #[test]
+    fn it_is_complete_with_the_line_of_the_last_setting() {
+        let until = |end: &str| &LEADER[..LEADER.find(end).unwrap()];
+        assert!(complete(until("electionAlg")) && complete(LEADER));
+        assert!(!complete(until("\nelectionAlg")) && !complete(until("syncLimit")));
+    }
+
+    #[test]
+    fn refusals_are_told_apart_from_nonsense() {
+        assert_eq!(parse("conf is not executed because it is not in the whitelist.\n"), Ok(Reply::NotWhitelisted));
+        assert_eq!(parse("This ZooKeeper instance is not currently serving requests\n"), Ok(Reply::NotServing));
+        assert!(parse("dataDir=/data\n").is_err());
+    }
+}

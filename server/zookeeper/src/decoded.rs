@@ -1,0 +1,75 @@
+//! Data that programs write in formats of their own, as lines to read. A decoder gives nothing where it is not sure: a wrong guess is worse than hex.
+
+mod bookkeeper;
+mod clickhouse;
+mod curator;
+mod druid;
+mod flink;
+mod hadoop;
+mod hbase;
+mod helix;
+mod java;
+mod json;
+mod kafka;
+mod lines;
+mod message;
+mod nifi;
+mod number;
+mod outline;
+mod properties;
+mod protobuf;
+mod pulsar;
+mod solr;
+mod url;
+mod utf;
+mod wire;
+mod xml;
+
+use menagerie_model::znode::DataFormat;
+
+/// Reads data by its path and bytes.
+type Decode = fn(&str, &[u8]) -> Option<String>;
+
+/// In order: what begins with a mark of its own, then what a path tells, then what only looks like it. Flink's leaders are Java streams, so they come first.
+const DECODERS: [(DataFormat, Decode); 22] = [
+    (DataFormat::Flink, flink::decoded),
+    (DataFormat::Java, java::decoded),
+    (DataFormat::Hbase, hbase::decoded),
+    (DataFormat::Bookkeeper, bookkeeper::decoded),
+    (DataFormat::Clickhouse, clickhouse::entry),
+    (DataFormat::Clickhouse, clickhouse::header),
+    (DataFormat::Curator, curator::queue),
+    (DataFormat::Hadoop, hadoop::decoded),
+    (DataFormat::Pulsar, pulsar::decoded),
+    (DataFormat::Kafka, kafka::decoded),
+    (DataFormat::Solr, solr::decoded),
+    (DataFormat::Druid, druid::decoded),
+    (DataFormat::Nifi, nifi::decoded),
+    (DataFormat::Helix, helix::decoded),
+    (DataFormat::Curator, curator::instance),
+    (DataFormat::Xml, xml::decoded),
+    (DataFormat::Time, number::time),
+    (DataFormat::Number, number::number),
+    (DataFormat::Url, url::of_data),
+    (DataFormat::UrlName, url::of_name),
+    (DataFormat::Properties, properties::decoded),
+    (DataFormat::Protobuf, protobuf::decoded),
+];
+
+/// What the data is, and its lines.
+pub fn decoded(path: &str, bytes: &[u8]) -> Option<(DataFormat, String)> {
+    DECODERS.iter().find_map(|(format, decode)| decode(path, bytes).map(|text| (*format, text)))
+}
+
+#[cfg(test)]
+mod tests;
+
+/// The bytes as text, where they are UTF-8 without characters that a page cannot show.
+pub fn readable(bytes: &[u8]) -> Option<&str> {
+    str::from_utf8(bytes).ok().filter(|text| !text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\r' | '\t')))
+}
+
+/// An object or an array. A lone number or word is text to everyone who looks at it.
+pub fn is_json(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '[']) && serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
+}

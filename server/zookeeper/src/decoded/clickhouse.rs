@@ -1,0 +1,105 @@
+//! ClickHouse's replicated tables: entries of the log and of a replica's queue, and the headers of parts.
+
+use super::{lines::Lines, wire::varint};
+use crate::decoded::readable;
+
+/// An entry's word for its action, and the type that ClickHouse reports for it.
+const ACTIONS: [(&str, &str); 12] = [
+    ("get", "GET_PART"),
+    ("attach", "ATTACH_PART"),
+    ("merge", "MERGE_PARTS"),
+    ("mutate", "MUTATE_PART"),
+    ("drop", "DROP_RANGE or DROP_PART"),
+    ("detach", "DROP_RANGE or DROP_PART"),
+    ("alter", "ALTER_METADATA"),
+    ("clear_column", "CLEAR_COLUMN"),
+    ("clear_index", "CLEAR_INDEX"),
+    ("REPLACE_RANGE", "REPLACE_RANGE"),
+    ("clone_part_from_shard", "CLONE_PART_FROM_SHARD"),
+    ("sync_pinned_part_uuids", "SYNC_PINNED_PART_UUIDS"),
+];
+
+/// Every line of an entry, with its type and what the names of its parts mean.
+pub fn entry(_: &str, bytes: &[u8]) -> Option<String> {
+    let [b'1'..=b'7', b'\n', ..] = bytes.strip_prefix(b"format version: ")? else { return None };
+    let mut rest = readable(bytes)?.lines().peekable();
+    let (mut lines, mut has_source) = (Lines::default(), false);
+    while let Some(line) = rest.next_if(|line| line.contains(':')) {
+        has_source |= line.starts_with("source replica:");
+        lines.add(0, format_args!("{}", line.trim_end()));
+    }
+    let action = rest.next().filter(|_| has_source)?;
+    let (_, kind) = ACTIONS.iter().find(|(word, _)| *word == action)?;
+    lines.add(0, format_args!("{action} ({kind})"));
+    for line in rest {
+        lines.add(1, format_args!("{line}{}", part(line).unwrap_or_default()));
+    }
+    lines.into_text(true)
+}
+
+/// A note on the name of a part.
+fn part(name: &str) -> Option<String> {
+    let (partition, numbers) = name.split_once('_')?;
+    partition.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-').then_some(())?;
+    let numbers: Vec<u64> = numbers.split('_').map(|number| number.parse().ok()).collect::<Option<_>>()?;
+    let (first, last, level, mutation) = match numbers[..] {
+        [first, last, level] => (first, last, level, String::new()),
+        // Tables of the old syntax begin names with two dates.
+        [date, ..] if partition.len() == 8 && date.checked_ilog10() == Some(7) => return None,
+        [first, last, level, mutation] => (first, last, level, format!(", mutation {mutation}")),
+        _ => return None,
+    };
+    Some(format!(" (partition {partition}, blocks {first} to {last}, level {level}{mutation})"))
+}
+
+/// A part's file counts and hashes. The bytes of a hash are in their stored order.
+pub fn header(_: &str, bytes: &[u8]) -> Option<String> {
+    let (columns, mut rest) = bytes.strip_prefix(b"part header format version: 1\n")?.split_first_chunk::<16>()?;
+    let mut lines = Lines::default();
+    lines.add(0, format_args!("part header format version: 1"));
+    lines.add(0, format_args!("columns_hash: {}", hex::encode(columns)));
+    for name in ["num_compressed_files", "num_uncompressed_files"] {
+        let (count, after) = varint(rest)?;
+        lines.add(0, format_args!("{name}: {count}"));
+        rest = after;
+    }
+    for name in ["hash_of_all_files", "hash_of_uncompressed_files", "uncompressed_hash_of_compressed_files"] {
+        let (hash, after) = rest.split_first_chunk::<16>()?;
+        lines.add(0, format_args!("{name}: {}", hex::encode(hash)));
+        rest = after;
+    }
+    lines.into_text(true).filter(|_| rest.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The samples follow ClickHouse's source; no server wrote them.
+    const MERGE: &str = include_str!("fixtures/clickhouse-merge.txt");
+
+    #[test]
+    fn an_entry_keeps_its_lines_and_explains_its_parts() {
+        let told = entry("/a", MERGE.as_bytes()).unwrap();
+        assert!(told.contains("merge (MERGE_PARTS)\n  202311_0_4_1 (partition 202311, blocks 0 to 4, level 1)\n"), "{told}");
+        assert_eq!(told.lines().count(), MERGE.lines().count());
+        assert_eq!(part("all_1_2_3_9").as_deref(), Some(" (partition all, blocks 1 to 2, level 3, mutation 9)"));
+        assert_eq!(part("20231101_20231114_1_5_2"), None);
+    }
+
+    #[test]
+    fn unknown_versions_and_actions_stay_text() {
+        for (known, other) in [("version: 4", "version: 40"), ("merge", "split"), ("source replica", "source")] {
+            assert_eq!(entry("/a", MERGE.replace(known, other).as_bytes()), None, "{other}");
+        }
+    }
+
+    #[test]
+    fn a_header_is_read_whole_or_not_at_all() {
+        let bytes = hex::decode(include_str!("fixtures/clickhouse-part.hex").trim()).unwrap();
+        let told = header("/a", &bytes).unwrap();
+        assert!(told.contains("0e0f\nnum_compressed_files: 130\nnum_uncompressed_files: 5\nhash_of_all_files: 1011"), "{told}");
+        assert_eq!(header("/a", &bytes[..bytes.len() - 1]), None);
+        assert_eq!(header("/a", &[bytes, vec![0]].concat()), None);
+    }
+}

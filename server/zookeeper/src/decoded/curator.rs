@@ -1,0 +1,62 @@
+//! Curator's recipes: an instance in service discovery, and the items of a queue.
+
+use super::{
+    java,
+    json::Json,
+    lines::{Lines, visible},
+    outline::{Style, outline},
+};
+use crate::decoded::readable;
+
+const QUEUE_VERSION: [u8; 4] = [0, 1, 0, 1];
+const ITEM: u8 = 1;
+const END: u8 = 2;
+
+/// The fields of a `ServiceInstance`, with the date of its registration.
+pub fn instance(_: &str, bytes: &[u8]) -> Option<String> {
+    let json = Json::with(bytes, &["registrationTimeUTC", "serviceType", "name", "id"])?;
+    outline(&json, &|names, _| if names == ["registrationTimeUTC"] { Style::Time } else { Style::Plain })
+}
+
+/// Each item as text, Java object or hex: the application chooses how it is serialized.
+pub fn queue(path: &str, bytes: &[u8]) -> Option<String> {
+    let mut rest = bytes.strip_prefix(&QUEUE_VERSION)?;
+    let mut lines = Lines::default();
+    while rest != [END] {
+        let (length, after) = rest.strip_prefix(&[ITEM])?.split_first_chunk()?;
+        let (item, after) = after.split_at_checked(usize::try_from(u32::from_be_bytes(*length)).ok()?)?;
+        rest = after;
+        if lines.is_full() {
+            continue;
+        }
+        if let Some(text) = readable(item) {
+            lines.add(0, format_args!("item: {}", visible(text)));
+        } else if let Some(object) = java::decoded(path, item) {
+            lines.add(0, format_args!("item (Java): {}", object.trim_end()));
+        } else {
+            lines.add(0, format_args!("item (hex): {}", hex::encode(item)));
+        }
+    }
+    lines.into_text(true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The samples were written by Curator 5.7.1.
+    #[test]
+    fn an_instance_has_the_date_of_its_registration() {
+        let told = instance("/a", include_bytes!("fixtures/curator-instance.json")).unwrap();
+        assert!(told.contains("registrationTimeUTC: 1700000000000 (2023-11-14 22:13:20 UTC)\n"), "{told}");
+        assert_eq!(instance("/a", br#"{"name":"a","id":"b"}"#), None);
+    }
+
+    #[test]
+    fn items_are_read_only_where_all_are_whole() {
+        let bytes = hex::decode(include_str!("fixtures/curator-queue.hex").trim()).unwrap();
+        assert_eq!(queue("/a", &bytes).as_deref(), Some("item: order 7\nitem (Java): order 8\nitem (hex): 00ff\n"));
+        assert!((0..bytes.len()).all(|end| queue("/a", &bytes[..end]).is_none()));
+        assert_eq!(queue("/a", &[&bytes[..], &[END]].concat()), None);
+    }
+}

@@ -1,0 +1,103 @@
+//! HBase's messages: 0xff, the writer with its length, `PBUF`, and Protocol Buffers whose schema the path tells.
+
+use super::{
+    lines::Lines,
+    message::{
+        Kind::{Message, Plain, Time, Word},
+        Names, write,
+    },
+};
+use crate::decoded::readable;
+
+const SERVER: Names = &[(1, "host_name", Plain), (2, "port", Plain), (3, "start_code", Time)];
+const MASTER: Names = &[(1, "master", Message(SERVER)), (2, "rpc_version", Plain), (3, "info_port", Plain)];
+const META: Names = &[(1, "server", Message(SERVER)), (2, "rpc_version", Plain), (3, "state", Word(REGION))];
+const REGION: &[&str] = &["OFFLINE", "PENDING_OPEN", "OPENING", "OPEN", "PENDING_CLOSE", "CLOSING", "CLOSED"];
+const REGION_SERVER: Names = &[(1, "info_port", Plain), (2, "version_info", Message(VERSION))];
+const VERSION: Names = &[
+    (1, "version", Plain),
+    (2, "url", Plain),
+    (3, "revision", Plain),
+    (4, "user", Plain),
+    (5, "date", Plain),
+    (6, "src_checksum", Plain),
+    (7, "version_major", Plain),
+    (8, "version_minor", Plain),
+];
+const TABLE: Names = &[(1, "state", Word(&["ENABLED", "DISABLED", "DISABLING", "ENABLING"]))];
+const SPLIT: Names =
+    &[(1, "state", Word(&["UNASSIGNED", "OWNED", "RESIGNED", "DONE", "ERR"])), (2, "server_name", Message(SERVER)), (3, "mode", Plain)];
+const PEER: Names =
+    &[(1, "clusterkey", Plain), (2, "replicationEndpointImpl", Plain), (7, "bandwidth", Plain), (8, "replicate_all", Plain)];
+const PEER_STATE: Names = &[(1, "state", Word(&["ENABLED", "DISABLED"]))];
+const FLAG: &[&str] = &["false", "true"];
+
+/// By the last parts of the path, as HBase's root may have any name.
+fn names(path: &str) -> Names {
+    let mut parts = path.rsplit('/');
+    match (parts.next().unwrap_or_default(), parts.next().unwrap_or_default()) {
+        ("master", _) | (_, "backup-masters") => MASTER,
+        (name, _) if name.starts_with("meta-region-server") => META,
+        _ if path.contains("/replication/rs/") => &[(1, "position", Plain)],
+        (_, "rs") => REGION_SERVER,
+        (_, "table") => TABLE,
+        (_, "splitWAL") => SPLIT,
+        (_, "peers") => PEER,
+        ("peer-state", _) => PEER_STATE,
+        ("running", _) => &[(1, "start_date", Plain)],
+        ("hbaseid", _) => &[(1, "cluster_id", Plain)],
+        ("balancer", _) => &[(1, "balancer_on", Word(FLAG))],
+        ("normalizer", _) => &[(1, "normalizer_on", Word(FLAG))],
+        (_, "switch") => &[(1, "enabled", Word(FLAG))],
+        _ => &[],
+    }
+}
+
+/// The writer and the fields.
+pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
+    let (writer, message) = match bytes {
+        [0xff, a, b, c, d, rest @ ..] => rest.split_at_checked(u32::from_be_bytes([*a, *b, *c, *d]) as usize)?,
+        _ => (&[][..], bytes),
+    };
+    let message = message.strip_prefix(b"PBUF")?;
+    let mut lines = Lines::default();
+    // Eight random bytes follow the writer's name.
+    if let Some(writer) = writer.split_last_chunk::<8>().and_then(|(name, _)| readable(name)) {
+        lines.add(0, format_args!("writer: {writer}"));
+    }
+    write(&mut lines, 0, message, names(path))?;
+    lines.into_text(true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn told(path: &str, sample: &str) -> String {
+        decoded(path, &hex::decode(sample.trim()).unwrap()).unwrap()
+    }
+
+    /// The samples were written by HBase 2.6.4.
+    #[test]
+    fn servers_and_tables_are_told_by_name() {
+        assert_eq!(
+            told("/hbase/master", include_str!("fixtures/hbase-master.hex")),
+            "writer: master:16000\nmaster\n  host_name: hbase-master-0.hbase\n  port: 16000\n  \
+             start_code: 1700000000000 (2023-11-14 22:13:20 UTC)\nrpc_version: 0\ninfo_port: 16010\n"
+        );
+        let meta = told("/hbase-secure/meta-region-server", include_str!("fixtures/hbase-meta.hex"));
+        assert!(meta.contains("host_name: hbase-rs-1\n") && meta.ends_with("state: OPEN\n"), "{meta}");
+        let server = told("/hbase/rs/hbase-rs-1,16020,1700000000000", include_str!("fixtures/hbase-rs.hex"));
+        assert!(server.contains("info_port: 16030\nversion_info\n  version: 2.6.4\n"), "{server}");
+        let table = told("/hbase/table/default:orders", include_str!("fixtures/hbase-table.hex"));
+        assert_eq!(table, "writer: master:16000\nstate: DISABLED\n");
+    }
+
+    #[test]
+    fn a_message_of_an_unknown_znode_is_told_by_numbers_and_a_broken_one_not_at_all() {
+        assert_eq!(decoded("/hbase/new", b"PBUF\x08\x05").as_deref(), Some("1: 5\n"));
+        for broken in [&b"PBUF\x08"[..], b"\xff\0\0\0\x05abcdePBU", b"\xff\xff\xff\xff\xffPBUF", b"\xff\0\0", b"PBUF", b""] {
+            assert_eq!(decoded("/hbase/master", broken), None, "{broken:?}");
+        }
+    }
+}

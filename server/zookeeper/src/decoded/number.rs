@@ -1,0 +1,72 @@
+//! Lone numbers: times in milliseconds, and the four or eight bytes of a Java program, the highest first.
+
+use std::fmt::{Display, Formatter, Result};
+
+use chrono::DateTime;
+
+use crate::decoded::readable;
+
+/// From 2001 to 2100: times of programs that run now, in milliseconds.
+const TIMES: std::ops::Range<i64> = 1_000_000_000_000..4_102_444_800_000;
+
+/// A number, with the time in UTC where it is one.
+pub struct Timed(pub i64);
+
+impl Display for Timed {
+    fn fmt(&self, to: &mut Formatter) -> Result {
+        match DateTime::from_timestamp_millis(self.0).filter(|_| TIMES.contains(&self.0)) {
+            Some(time) => write!(to, "{} ({time})", self.0),
+            None => write!(to, "{}", self.0),
+        }
+    }
+}
+
+/// The milliseconds of a time, where the text is nothing else.
+pub fn millis(text: &str) -> Option<i64> {
+    text.parse().ok().filter(|value| TIMES.contains(value))
+}
+
+/// The same of eight bytes.
+pub fn millis_in(bytes: &[u8]) -> Option<i64> {
+    bytes.try_into().ok().map(i64::from_be_bytes).filter(|value| TIMES.contains(value))
+}
+
+/// Milliseconds since 1970, as text or eight bytes.
+pub fn time(_: &str, bytes: &[u8]) -> Option<String> {
+    let value = millis_in(bytes).or_else(|| millis(readable(bytes)?.trim()))?;
+    Some(format!("{}\n", Timed(value)))
+}
+
+/// A small number in four or eight bytes: any large one could as well be something else.
+pub fn number(_: &str, bytes: &[u8]) -> Option<String> {
+    let value = match bytes.len() {
+        4 => bytes.try_into().ok().map(u32::from_be_bytes).filter(|value| value >> 16 == 0)?.into(),
+        8 => bytes.try_into().ok().map(u64::from_be_bytes).filter(|value| value >> 40 == 0)?,
+        _ => return None,
+    };
+    Some(format!("{value}\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_is_told_beside_its_milliseconds() {
+        let told = Some("1700000000000 (2023-11-14 22:13:20 UTC)\n".to_owned());
+        assert_eq!(time("/a", b"1700000000000\n"), told);
+        assert_eq!(time("/a", &1_700_000_000_000_i64.to_be_bytes()), told);
+        for other in [&b"1700000000"[..], b"17000000000000", b"2181", b"", b"1700000000000 a", &[0xff; 8]] {
+            assert_eq!(time("/a", other), None, "{other:?}");
+        }
+    }
+
+    #[test]
+    fn a_counter_is_told_and_a_hash_is_not() {
+        assert_eq!(number("/a", &7_u32.to_be_bytes()).as_deref(), Some("7\n"));
+        assert_eq!(number("/a", &70_000_u64.to_be_bytes()).as_deref(), Some("70000\n"));
+        for other in [&[0x1f; 4][..], &[0x1f; 8], &7_u64.to_le_bytes(), &[0, 0, 1], b""] {
+            assert_eq!(number("/a", other), None, "{other:?}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! URLs that were percent-encoded, as Dubbo and others name znodes: the address, then its parameters one a line.
+
+use std::net::IpAddr;
+
+use super::{
+    lines::Lines,
+    number::{Timed, millis},
+};
+use crate::decoded::readable;
+
+/// The URL that is the data.
+pub fn of_data(_: &str, bytes: &[u8]) -> Option<String> {
+    shown(readable(bytes)?.trim())
+}
+
+/// The URL that is the znode's name, where the data is none or an address, as Curator writes it unasked.
+pub fn of_name(path: &str, bytes: &[u8]) -> Option<String> {
+    readable(bytes).filter(|text| text.is_empty() || text.parse::<IpAddr>().is_ok())?;
+    shown(path.rsplit('/').next()?)
+}
+
+fn shown(encoded: &str) -> Option<String> {
+    let (scheme, _) = encoded.split_once("%3A%2F%2F").or_else(|| encoded.split_once("%3a%2f%2f"))?;
+    scheme.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+-.".contains(&byte)).then_some(())?;
+    let url = plain(encoded)?;
+    let (address, parameters) = url.split_once('?').unwrap_or((&url, ""));
+    let mut lines = Lines::default();
+    lines.add(0, format_args!("{address}"));
+    for parameter in parameters.split('&').filter(|parameter| !parameter.is_empty()) {
+        // Values may have been encoded once more.
+        let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
+        match millis(value) {
+            Some(time) => lines.add(1, format_args!("{name}: {}", Timed(time))),
+            None => lines.add(1, format_args!("{name}: {}", plain(value).as_deref().unwrap_or(value))),
+        }
+    }
+    lines.into_text(true)
+}
+
+/// The text that was encoded; nothing where it is no text.
+fn plain(encoded: &str) -> Option<String> {
+    let mut bytes = Vec::with_capacity(encoded.len());
+    let mut parts = encoded.split('%');
+    bytes.extend(parts.next()?.bytes());
+    for part in parts {
+        let (code, rest) = part.split_at_checked(2).filter(|(code, _)| code.bytes().all(|byte| byte.is_ascii_hexdigit()))?;
+        bytes.push(u8::from_str_radix(code, 16).ok()?);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8(bytes).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PROVIDER: &str =
+        "dubbo%3A%2F%2F10.0.0.7%3A20880%2Fcom.example.Orders%3Fapplication%3Dshop%26methods%3Dfind%2Csave%26timestamp%3D1700000000000";
+    const TOLD: &str = "dubbo://10.0.0.7:20880/com.example.Orders\n  application: shop\n  methods: find,save\n  timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n";
+
+    #[test]
+    fn a_provider_is_told_by_its_address_and_parameters() {
+        let path = format!("/dubbo/com.example.Orders/providers/{PROVIDER}");
+        for unasked in [&b""[..], b"10.0.0.7"] {
+            assert_eq!(of_name(&path, unasked).as_deref(), Some(TOLD));
+        }
+        assert_eq!(of_name(&path, b"{}"), None, "data of its own comes first");
+        assert_eq!(of_data("/a", PROVIDER.as_bytes()).as_deref(), Some(TOLD));
+    }
+
+    #[test]
+    fn what_is_no_encoded_url_stays_as_it_is() {
+        for other in ["http://a/b?c=d", "a%20b", "a%3A%2F%2Fb%2", "a%3A%2F%2F%ff", "a b%3A%2F%2F", "100%", ""] {
+            assert_eq!(of_data("/a", other.as_bytes()), None, "{other}");
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! What a server's log says of why it does not serve, by lines that real servers wrote just before they ended, or again and again while they stayed out.
+//! Only what is known is taken from it: the rest may hold anything.
+
+mod entries;
+mod json;
+mod known;
+mod secrets;
+
+use menagerie_core::observed::{LastWords, Unreached};
+use menagerie_model::ServerFault;
+
+pub use self::{
+    entries::Entries,
+    known::{is_of_probe, known},
+    secrets::{MASK, masked},
+};
+
+/// What explains the failure, wherever it stands.
+const CAUSES: [(&str, ServerFault); 11] = [
+    ("No space left on device", ServerFault::DiskFull { volumes: Vec::new() }),
+    ("Disk quota exceeded", ServerFault::DiskFull { volumes: Vec::new() }),
+    ("OutOfMemoryError: Java heap space", ServerFault::HeapExhausted),
+    ("The current epoch, ", ServerFault::EpochOutdated),
+    ("No snapshot found, but there are log entries", ServerFault::DataBroken),
+    (" is less than accepted epoch, ", ServerFault::EpochAhead),
+    ("myid file is missing", ServerFault::IdMissing),
+    ("IllegalArgumentException: serverid ", ServerFault::IdMissing),
+    ("server with our own ID", ServerFault::IdTaken),
+    ("Unable to start AdminServer", ServerFault::AdminPortTaken),
+    ("CertificateExpiredException", ServerFault::CertificateExpired),
+];
+/// What only says that something failed, for reasons that no line above names.
+const OUTCOMES: [(&str, ServerFault); 3] = [
+    ("Unable to access datadir", ServerFault::DataForbidden),
+    ("Unable to load database on disk", ServerFault::DataBroken),
+    ("Invalid config, exiting abnormally", ServerFault::ConfigInvalid),
+];
+/// A host name or address, with its port: anything longer is none.
+const LONGEST_ADDRESS: usize = 300;
+
+/// Reads the last lines of a log, the newest of each kind.
+pub fn read(log: &str) -> LastWords {
+    let log = &json::flatten(log);
+    let known = |table: &[(&str, ServerFault)]| {
+        let of = |line: &str| table.iter().find(|(words, _)| line.contains(words)).map(|(_, fault)| fault.clone());
+        log.lines().rev().find_map(of)
+    };
+    let fault = log
+        .lines()
+        .rev()
+        .find_map(unlisted)
+        .or_else(|| known(&CAUSES))
+        .or_else(|| log.lines().rev().find_map(too_large))
+        .or_else(|| cannot_listen(log))
+        .or_else(|| known(&OUTCOMES));
+    let mut unreached: Vec<Unreached> = Vec::new();
+    for tried in log.lines().rev().filter_map(tried) {
+        if !unreached.iter().any(|known| known.myid == tried.myid) {
+            unreached.push(tried);
+        }
+    }
+    unreached.sort_by_key(|tried| tried.myid);
+    LastWords { fault, unreached }
+}
+
+fn unlisted(line: &str) -> Option<ServerFault> {
+    let (id, _) = line.split_once("My id ")?.1.split_once(" not in the peer list")?;
+    Some(id).filter(|id| is_number(id)).map(|id| ServerFault::IdUnlisted { id: id.to_owned() })
+}
+
+/// A client's oversized request is logged as "Len error" instead.
+fn too_large(line: &str) -> Option<ServerFault> {
+    let bytes = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
+    Some(ServerFault::TransactionTooLarge { bytes })
+}
+
+/// A server listens where its list says that its ID is. That name may not resolve, or may resolve to another pod.
+fn cannot_listen(log: &str) -> Option<ServerFault> {
+    let lines: Vec<&str> = log.lines().collect();
+    let is_failure = |line: &str| line.contains("Cannot assign requested address") || line.contains("SocketException: Unresolved address");
+    let told = lines.windows(2).rev().find(|two| is_failure(two[1]))?;
+    Some(match told[0].split_once("while listening to address ").and_then(|(_, address)| place(address)) {
+        Some((host, None, _)) => ServerFault::HostsUnknown { hosts: vec![host] },
+        Some((host, Some(ip), port)) => {
+            ServerFault::CannotListen { address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })) }
+        }
+        None => ServerFault::CannotListen { address: None },
+    })
+}
+
+/// `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`.
+fn tried(line: &str) -> Option<Unreached> {
+    let (myid, address) = line.split_once("Cannot open ")?.1.split_once("channel to ")?.1.split_once(" at election address ")?;
+    let (host, address, _) = place(address)?;
+    let host = if host.is_empty() { address.clone()? } else { host };
+    Some(Unreached { myid: myid.parse().ok()?, host, address })
+}
+
+/// Host, address and port as Java writes them: `zk-1.zk/10.0.0.7:3888`, `/10.0.0.7:3888`, and for a name that does not resolve `zk-1.zk/<unresolved>:3888` or, by
+/// older versions, `zk-1.zk:3888`.
+fn place(text: &str) -> Option<(String, Option<String>, String)> {
+    let whole = text.split_whitespace().next().filter(|word| word.len() <= LONGEST_ADDRESS)?;
+    let (place, port) = whole.rsplit_once(':').filter(|(_, port)| is_number(port))?;
+    let (host, address) = place.split_once('/').map_or((place, None), |(host, address)| (host, Some(address)));
+    let address = address.map(|address| address.trim_matches(['[', ']'])).filter(|address| *address != "<unresolved>");
+    let is_written = |text: &str| text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char));
+    (is_written(host) && address.is_none_or(is_written)).then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.len() <= 20 && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+#[cfg(test)]
+mod tests {
+    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+
+    use super::*;
+
+    /// Written by servers of 3.9.4 that were made to fail in that way.
+    const SEEN: [(&str, &str); 17] = [
+        ("admin-port-taken", include_str!("fixtures/log/admin-port-taken.txt")),
+        ("certificate-expired", include_str!("fixtures/log/certificate-expired.txt")),
+        ("config-invalid", include_str!("fixtures/log/config-invalid.txt")),
+        ("data-broken", include_str!("fixtures/log/data-broken.txt")),
+        ("data-forbidden", include_str!("fixtures/log/data-forbidden.txt")),
+        ("disk-full", include_str!("fixtures/log/disk-full.txt")),
+        ("epoch-ahead", include_str!("fixtures/log/epoch-ahead.txt")),
+        ("epoch-outdated", include_str!("fixtures/log/epoch-outdated.txt")),
+        ("heap-exhausted", include_str!("fixtures/log/heap-exhausted.txt")),
+        ("id-missing", include_str!("fixtures/log/id-missing.txt")),
+        ("id-no-number", include_str!("fixtures/log/id-no-number.txt")),
+        ("id-of-another", include_str!("fixtures/log/id-of-another.txt")),
+        ("id-taken", include_str!("fixtures/log/id-taken.txt")),
+        ("id-unlisted", include_str!("fixtures/log/id-unlisted.txt")),
+        ("others-away", include_str!("fixtures/log/others-away.txt")),
+        ("own-name-unknown", include_str!("fixtures/log/own-name-unknown.txt")),
+        ("transaction-too-large", include_str!("fixtures/log/transaction-too-large.txt")),
+    ];
+
+    fn expected(name: &str) -> Option<ServerFault> {
+        Some(match name {
+            "admin-port-taken" => ServerFault::AdminPortTaken,
+            "certificate-expired" => ServerFault::CertificateExpired,
+            "config-invalid" => ServerFault::ConfigInvalid,
+            "data-broken" => ServerFault::DataBroken,
+            "data-forbidden" => ServerFault::DataForbidden,
+            "disk-full" => ServerFault::DiskFull { volumes: vec![] },
+            "epoch-ahead" => ServerFault::EpochAhead,
+            "epoch-outdated" => ServerFault::EpochOutdated,
+            "heap-exhausted" => ServerFault::HeapExhausted,
+            "id-missing" | "id-no-number" => ServerFault::IdMissing,
+            "own-name-unknown" => ServerFault::HostsUnknown { hosts: vec!["zk-0.zk.invalid".into()] },
+            "transaction-too-large" => ServerFault::TransactionTooLarge { bytes: 3_060_048 },
+            "id-of-another" => ServerFault::CannotListen { address: Some("203.0.113.9:22311".into()) },
+            "id-taken" => ServerFault::IdTaken,
+            "id-unlisted" => ServerFault::IdUnlisted { id: "4".into() },
+            _ => return None,
+        })
+    }
+
+    #[test]
+    fn the_reason_stands_in_the_last_lines_of_a_server_that_failed() {
+        for (name, log) in SEEN {
+            assert_eq!(read(log).fault, expected(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn whom_it_looked_for_in_vain_is_told_with_the_address_that_it_tried() {
+        let others = read(SEEN[14].1).unreached;
+        let at = |myid| Unreached { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
+        assert_eq!(others, [at(2), at(3)]);
+        let one = |address: &str| read(&format!("WARN - Cannot open channel to 2 at election address {address}")).unreached.pop();
+        let told = |host: &str, address: Option<&str>| Some(Unreached { myid: 2, host: host.into(), address: address.map(str::to_owned) });
+        assert_eq!(one("zk-1.zk/10.0.0.7:3888"), told("zk-1.zk", Some("10.0.0.7")));
+        assert_eq!(one("zk-1.zk/[fd00:0:0:0:0:0:0:7]:3888"), told("zk-1.zk", Some("fd00:0:0:0:0:0:0:7")));
+        assert_eq!(one("zk-1.zk/<unresolved>:3888"), told("zk-1.zk", None));
+        assert_eq!(one("zk-1.zk:3888"), told("zk-1.zk", None));
+        assert_eq!(one("<b>zk</b>:3888"), None);
+    }
+
+    #[test]
+    fn of_any_text_nothing_is_taken_but_what_is_known() {
+        let mut random = StdRng::seed_from_u64(17);
+        let pieces =
+            ["My id ", " not in the peer list", "Cannot open channel to ", " at election address ", "\n", "/", ":", "3888", "x", "é", "4"];
+        for _ in 0..20_000 {
+            let text: String = (0..random.random_range(0..12)).map(|_| pieces[random.random_range(0..pieces.len())]).collect();
+            let words = read(&text);
+            assert!(words.unreached.iter().all(|tried| tried.host.is_ascii() && tried.host.len() <= LONGEST_ADDRESS), "{text:?}");
+        }
+    }
+}

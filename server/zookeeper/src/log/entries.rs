@@ -1,0 +1,167 @@
+//! Lines of one container as entries: with their level, their stack trace, and without secrets.
+
+use std::{borrow::Cow, sync::LazyLock};
+
+use menagerie_model::{
+    MyId,
+    ensemble::log::{LogEntry, LogLevel},
+};
+use regex::Regex;
+use time::{OffsetDateTime, format_description::well_known::Rfc3339};
+
+use super::{
+    json,
+    secrets::{MASK, masked},
+};
+
+/// A longer entry goes on as another one, and so does a line that comes so much later.
+const LONGEST: usize = 8_000;
+const TOGETHER_NS: i64 = 1_000_000_000;
+/// Words of a line among which its level stands.
+const HEAD: usize = 12;
+
+/// Colours, and whatever else would steer a terminal or turn the text around.
+static STEERS: LazyLock<Result<Regex, regex::Error>> = LazyLock::new(|| Regex::new(r"\x1b\[[0-9;]*[A-Za-z]|[\p{Cc}\p{Bidi_Control}--\t]"));
+
+/// What has been read of a log.
+pub struct Entries {
+    myid: MyId,
+    pod: String,
+    previous: bool,
+    open: Option<LogEntry>,
+    is_in_key: bool,
+}
+
+impl Entries {
+    pub fn of(myid: MyId, pod: &str, previous: bool) -> Self {
+        Self { myid, pod: pod.into(), previous, open: None, is_in_key: false }
+    }
+
+    /// Takes a line that begins with Kubernetes' time, and answers the entry that is complete by it.
+    pub fn push(&mut self, line: &str) -> Option<LogEntry> {
+        let (at, text) = line.split_once(' ')?;
+        let at_ns = i64::try_from(OffsetDateTime::parse(at, &Rfc3339).ok()?.unix_timestamp_nanos()).ok()?;
+        let (mut level, text) = match json::parse(text) {
+            Some((level, text)) => {
+                let lines: Vec<String> = text.lines().map(|line| self.shown(line)).collect();
+                (level.or(Some(LogLevel::Info)), lines.join("\n"))
+            }
+            None => {
+                let shown = self.shown(text);
+                (json::level_of_fragment(text).or_else(|| level(&shown)), shown)
+            }
+        };
+        if let Some(open) = &mut self.open
+            && level.is_none()
+            && is_of_trace(&text)
+            && at_ns.saturating_sub(open.at_ns) < TOGETHER_NS
+        {
+            if open.text.len() < LONGEST {
+                open.text.extend(["\n", &text]);
+                return None;
+            }
+            level = Some(open.level);
+        }
+        // Some runtimes give all lines of one write the same time.
+        let at_ns = self.open.as_ref().map_or(at_ns, |open| at_ns.max(open.at_ns.saturating_add(1)));
+        let level =
+            level.unwrap_or(if is_exception(&text) || text.starts_with("Exception in ") { LogLevel::Error } else { LogLevel::Info });
+        self.open.replace(LogEntry { at_ns, myid: self.myid, pod: self.pod.clone(), previous: self.previous, level, text, known: None })
+    }
+
+    /// The last entry.
+    pub const fn end(&mut self) -> Option<LogEntry> {
+        self.open.take()
+    }
+
+    fn shown(&mut self, text: &str) -> String {
+        let text = STEERS.as_ref().map_or(Cow::from(text), |steers| steers.replace_all(text, ""));
+        // A key ends with the first line that is no base64.
+        if self.is_in_key && !text.trim().contains(' ') {
+            return MASK.into();
+        }
+        self.is_in_key = text.ends_with("PRIVATE KEY-----") && text.contains("BEGIN");
+        masked(&text)
+    }
+}
+
+pub(super) fn level(text: &str) -> Option<LogLevel> {
+    let words = text.split(|c: char| !c.is_ascii_alphabetic() && c != '_').filter(|word| !word.is_empty());
+    words.take(HEAD).find_map(|word| match word {
+        "TRACE" | "DEBUG" => Some(LogLevel::Debug),
+        "INFO" => Some(LogLevel::Info),
+        "WARN" | "WARNING" => Some(LogLevel::Warn),
+        "ERROR" | "FATAL" => Some(LogLevel::Error),
+        _ => None,
+    })
+}
+
+fn is_of_trace(text: &str) -> bool {
+    text.starts_with([' ', '\t']) || text.starts_with("Caused by: ") || is_exception(text)
+}
+
+fn is_exception(text: &str) -> bool {
+    let class = text.split([':', ' ']).next().unwrap_or_default();
+    class.ends_with("Exception") || (class.ends_with("Error") && class.contains('.'))
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_model::{ServerFault, ensemble::log::KnownLine};
+    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+
+    use super::*;
+
+    fn read(log: &str) -> Vec<LogEntry> {
+        let mut entries = Entries::of(1, "zk-0", false);
+        let mut all: Vec<_> = log.lines().filter_map(|line| entries.push(&format!("2026-12-21T17:58:52.943000000+08:00 {line}"))).collect();
+        all.extend(entries.end());
+        all
+    }
+
+    #[test]
+    fn a_stack_trace_stays_with_its_line_and_explains_it() {
+        let first = read(include_str!("../fixtures/log/disk-full.txt")).remove(0);
+        assert_eq!((first.level, first.at().clock().as_str()), (LogLevel::Error, "09:58:52"));
+        assert!(first.message().starts_with("Unexpected exception, exiting abnormally\njava.io.IOException"), "{first:?}");
+        assert_eq!(crate::log::known(&first.text), Some(KnownLine::Fault(ServerFault::DiskFull { volumes: vec![] })));
+    }
+
+    #[test]
+    fn levels_are_found_in_other_layouts_and_keys_are_not_shown() {
+        let log = "\x1b[38;5;6mzookeeper \x1b[38;5;3mWARN \x1b[0m ==> anonymous\n{\"level\":\"ERROR\"}\n[2026-12-21 09:58:52,943] DEBUG no ERROR\nplain";
+        let levels: Vec<_> = read(log).iter().map(|entry| entry.level.key()).collect();
+        assert_eq!(levels, ["warn", "error", "debug", "info"]);
+        let key = read("-----BEGIN PRIVATE KEY-----\nMIIEvQ\n-----END PRIVATE KEY-----\nafter");
+        assert_eq!([&key[1].text, &key[3].text], [MASK, "after"]);
+    }
+
+    #[test]
+    fn json_lines_are_read_by_their_fields() {
+        let words = "one two three four five six seven eight nine ten eleven twelve";
+        let log = [
+            format!(
+                r#"{{"@timestamp":"2026","message":"{words} INFO","level":"ERROR","stack_trace":"a.IOException: No space left on device\n\tat b"}}"#
+            ),
+            r#"{"msg":"password=hunter2","severity":"warning"}"#.to_owned(),
+            format!(r#"{{"message":"{words}","level":"WARN","stack_trace":"cut …"#),
+        ];
+        let entries = read(&log.join("\n"));
+        assert_eq!(entries.iter().map(|entry| entry.level.key()).collect::<Vec<_>>(), ["error", "warn", "warn"]);
+        assert_eq!(entries[0].text, format!("{words} INFO\na.IOException: No space left on device\n\tat b"));
+        assert_eq!(entries[1].text, "password=[masked]");
+    }
+
+    #[test]
+    fn any_text_gives_entries_in_order_and_loses_no_word() {
+        let mut random = StdRng::seed_from_u64(20);
+        let pieces = ["\n", "\n\tat ", "WARN", " ", "é", "@1] - ", "\x1b[0m", "\u{202e}", "\0", "a.IOException", "词"];
+        for _ in 0..2_000 {
+            let log: String = (0..random.random_range(0..30)).map(|_| pieces[random.random_range(0..pieces.len())]).collect();
+            let entries = read(&log);
+            assert!(entries.is_sorted_by(|one, next| one.at_ns < next.at_ns));
+            assert!(entries.iter().all(|entry| entry.text.ends_with(entry.message()) && !entry.text.contains(['\x1b', '\0', '\u{202e}'])));
+            assert_eq!(entries.iter().map(|entry| entry.text.matches('词').count()).sum::<usize>(), log.matches('词').count());
+        }
+    }
+}

@@ -1,0 +1,308 @@
+//! A relay on loopback that each session goes through. It makes up for three things that zookeeper-client 0.11 lacks, and passes everything else.
+//!
+//! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null. In a reply with null data,
+//!   the stat gets the length -1.
+//! - **A limit on replies.** Nobody knows the sizes of znodes before a multi-read, and the library would hold a reply of any size twice. Data beyond
+//!   a [`DataBudget`] is left out, while the stat keeps its length. Names of children beyond it become empty.
+//! - **Long lists of children**, which are streamed to the caller: see [`listing`].
+
+mod frame;
+mod listing;
+
+use std::{
+    collections::HashMap,
+    io,
+    net::{Ipv4Addr, SocketAddr},
+    sync::{Arc, LazyLock, Mutex, PoisonError},
+};
+
+use regex::bytes::{NoExpand, Regex};
+use tokio::{
+    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
+    net::{TcpListener, TcpStream},
+};
+use tokio_util::task::AbortOnDropHandle;
+use zookeeper_client::Stat;
+
+use self::{
+    frame::Frame,
+    listing::{Listings, OnName},
+};
+
+/// Operation codes of `ZooDefs.OpCode`.
+const GET_DATA: i32 = 4;
+const GET_CHILDREN: i32 = 8;
+const GET_CHILDREN_AND_STAT: i32 = 12;
+const MULTI_READ: i32 = 22;
+const ERROR: i32 = -1;
+/// The length that jute writes for null.
+const NULL: i32 = -1;
+/// A reply starts with xid, zxid and error code.
+const REPLY_HEADER_BYTES: usize = 16;
+const STAT_BYTES: usize = 68;
+/// Far above any request of Menagerie's.
+const MAX_REQUEST_BYTES: usize = 32 << 20;
+const BUFFER_BYTES: usize = 64 << 10;
+/// The data in one reply, unless its first znode alone has more.
+pub const MAX_REPLY_DATA_BYTES: usize = 1 << 20;
+
+static PLACEHOLDER: LazyLock<String> = LazyLock::new(|| hex::encode(rand::random::<[u8; 16]>()));
+/// Finds the placeholder with its length of 32 before it.
+static ENCODED_PLACEHOLDER: LazyLock<Result<Regex, regex::Error>> =
+    LazyLock::new(|| Regex::new(&format!(r"\x00\x00\x00\x20{}", *PLACEHOLDER)));
+
+/// Returns the bytes to give the library for this data.
+pub fn to_wire(data: Option<&[u8]>) -> &[u8] {
+    data.unwrap_or(PLACEHOLDER.as_bytes())
+}
+
+/// Returns the data that the library read; `None` for null.
+pub fn from_wire(data: Vec<u8>, stat: &Stat) -> Option<Vec<u8>> {
+    (stat.data_length != NULL).then_some(data)
+}
+
+/// Whether the data that belongs to this stat was left out of the reply.
+pub const fn is_omitted(data: &[u8], stat: &Stat) -> bool {
+    data.is_empty() && stat.data_length > 0
+}
+
+/// Whether names were left out of this list of children.
+pub fn has_omitted_names(names: &[String]) -> bool {
+    names.iter().any(String::is_empty)
+}
+
+/// Decides which data one reply carries. The first always fits, so a reader that asks again makes progress.
+#[derive(Default)]
+pub struct DataBudget {
+    used_bytes: usize,
+}
+
+impl DataBudget {
+    /// Takes data of this length from the budget, if it fits.
+    pub fn admits(&mut self, length: i32) -> bool {
+        let bytes = usize::try_from(length).unwrap_or(0);
+        let fits = bytes == 0 || self.used_bytes == 0 || self.used_bytes + bytes <= MAX_REPLY_DATA_BYTES;
+        if fits {
+            self.used_bytes += bytes;
+        }
+        fits
+    }
+}
+
+/// A listener on loopback that leads to one server. Open connections outlive it, so that a client can still close its session.
+pub struct Relay {
+    pub address: SocketAddr,
+    pub listings: Arc<Listings>,
+    _accepting: AbortOnDropHandle<()>,
+}
+
+impl Relay {
+    pub async fn open(server: SocketAddr) -> io::Result<Self> {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+        let address = listener.local_addr()?;
+        let listings = Arc::<Listings>::default();
+        let shared = listings.clone();
+        let accepting = tokio::spawn(async move {
+            while let Ok((client, _)) = listener.accept().await {
+                // The client learns of a failure as it would without the relay: its connection closes.
+                tokio::spawn(relay(client, server, shared.clone()));
+            }
+        });
+        Ok(Self { address, listings, _accepting: AbortOnDropHandle::new(accepting) })
+    }
+}
+
+/// A request whose reply the relay changes.
+enum PendingRead {
+    /// One with this operation code, whose reply must fit a [`DataBudget`].
+    Limited(i32),
+    Listing(OnName),
+}
+
+/// The unanswered ones, by xid.
+type PendingReads = Mutex<HashMap<i32, PendingRead>>;
+
+async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings>) -> io::Result<()> {
+    let mut server = TcpStream::connect(server).await?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
+    let (from_client, to_client) = client.split();
+    let (from_server, to_server) = server.split();
+    let pending = PendingReads::default();
+    tokio::select! {
+        ended = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => ended,
+        ended = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => ended,
+    }
+}
+
+async fn forward_requests(
+    mut from: BufReader<impl AsyncRead + Unpin>,
+    to: impl AsyncWrite + Unpin,
+    pending: &PendingReads,
+    listings: &Listings,
+) -> io::Result<()> {
+    let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
+    let placeholder = ENCODED_PLACEHOLDER.as_ref().map_err(io::Error::other)?;
+    // The first request opens the session, and has no header.
+    let mut has_header = false;
+    loop {
+        let length = from.read_u32().await? as usize;
+        if length > MAX_REQUEST_BYTES {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        let mut request = vec![0; length];
+        from.read_exact(&mut request).await?;
+        let read = match int_at(&request, 4).filter(|_| has_header) {
+            Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
+            Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
+            _ => None,
+        };
+        if let (Some(xid), Some(read)) = (int_at(&request, 0), read) {
+            pending.lock().unwrap_or_else(PoisonError::into_inner).insert(xid, read);
+        }
+        has_header = true;
+        let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
+        to.write_u32(request.len() as u32).await?;
+        to.write_all(&request).await?;
+        if !has_whole_frame(from.buffer()) {
+            to.flush().await?;
+        }
+    }
+}
+
+async fn forward_replies(
+    mut from: BufReader<impl AsyncRead + Unpin>,
+    to: impl AsyncWrite + Unpin,
+    pending: &PendingReads,
+) -> io::Result<()> {
+    let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
+    loop {
+        let length = from.read_u32().await?;
+        let xid = from.read_i32().await?;
+        let body = (&mut from).take(u64::from(length.saturating_sub(4)));
+        let read = pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&xid);
+        match read {
+            Some(PendingRead::Listing(on_name)) => listing::pass_reply(xid, body, &mut to, on_name).await?,
+            Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
+                // The length comes first, and is known only at the end.
+                let mut shortened = xid.to_be_bytes().to_vec();
+                Frame { from: body, to: &mut shortened }.pass_limited(operation).await?;
+                to.write_u32(shortened.len() as u32).await?;
+                to.write_all(&shortened).await?;
+            }
+            read => {
+                to.write_u32(length).await?;
+                to.write_i32(xid).await?;
+                let mut frame = Frame { from: body, to: &mut to };
+                match read {
+                    Some(PendingRead::Limited(operation)) => frame.pass_limited(operation).await?,
+                    _ => frame.pass(u64::MAX).await?,
+                }
+            }
+        }
+        if !has_whole_frame(from.buffer()) {
+            to.flush().await?;
+        }
+    }
+}
+
+fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
+    bytes.get(offset..)?.first_chunk().copied().map(i32::from_be_bytes)
+}
+
+/// Whether the next frame can be read without waiting, so that both can leave in one write.
+fn has_whole_frame(buffered: &[u8]) -> bool {
+    int_at(buffered, 0).is_some_and(|length| buffered.len() - 4 >= length.cast_unsigned() as usize)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::name_list::{NameRange, Selection};
+
+    fn ints(values: &[i32]) -> Vec<u8> {
+        values.iter().flat_map(|value| value.to_be_bytes()).collect()
+    }
+
+    fn frame(parts: &[&[u8]]) -> Vec<u8> {
+        let body = parts.concat();
+        [ints(&[body.len() as i32]), body].concat()
+    }
+
+    #[tokio::test]
+    async fn placeholder_in_a_request_becomes_null() {
+        let set_data = |data: &[u8]| frame(&[&ints(&[1, 5, 1]), b"/", data, &ints(&[0])]);
+        let sent = set_data(&[&ints(&[32]), to_wire(None)].concat());
+        let mut received = Vec::new();
+        forward_requests(BufReader::new(sent.as_slice()), &mut received, &PendingReads::default(), &Listings::default()).await.unwrap_err();
+        assert_eq!(received, set_data(&ints(&[NULL])));
+    }
+
+    #[tokio::test]
+    async fn listed_names_reach_the_sink_and_not_the_library_however_a_reply_is_cut() {
+        let string = |text: &str| [&ints(&[text.len() as i32]), text.as_bytes()].concat();
+        let request = |path: &str| frame(&[&ints(&[9, GET_CHILDREN_AND_STAT]), &string(path), &[0]]);
+        let reply = |names: &[&str]| {
+            let list: Vec<u8> = names.iter().flat_map(|name| string(name)).collect();
+            frame(&[&ints(&[9, 0, 0, 0, names.len() as i32]), &list, &[7; STAT_BYTES]])
+        };
+        let sent = reply(&["名字", "b ", "a"]);
+        for capacity in 1..=sent.len() {
+            let (listings, pending) = (Listings::default(), PendingReads::default());
+            let ticket = listings.register("/queue", Selection::new(NameRange::default(), 1_000));
+            let (mut to_server, mut to_client) = (Vec::new(), Vec::new());
+            let requests = [frame(&[b"handshake"]), request(&ticket.path)].concat();
+            forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
+            assert!(to_server.ends_with(&request("/queue")));
+            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut to_client, &pending).await.unwrap_err();
+            assert_eq!(to_client, reply(&[]), "{capacity}");
+            assert!(ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]), "{capacity}");
+        }
+    }
+
+    fn result(operation: i32, body: &[u8]) -> Vec<u8> {
+        [&ints(&[operation])[..], &[0], &ints(&[0]), body].concat()
+    }
+
+    fn data(data: &[u8], length: i32) -> Vec<u8> {
+        result(GET_DATA, &[data, &[7; 52], &ints(&[length]), &[7; 12]].concat())
+    }
+
+    #[tokio::test]
+    async fn large_multi_read_loses_data_beyond_the_budget_but_never_its_first() {
+        let reply = |znodes: &[(i32, i32)]| {
+            let znode = |&(sent, length): &(i32, i32)| data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length);
+            frame(&[&ints(&[9, 0, 0, 0]), &znodes.iter().flat_map(znode).collect::<Vec<_>>(), &ints(&[ERROR]), &[1], &ints(&[-1])])
+        };
+        for (lengths, kept) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
+            let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
+            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            let expected: Vec<_> = kept.into_iter().zip(lengths).collect();
+            assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn only_the_stat_of_null_data_changes_however_a_reply_is_cut() {
+        let reply = |length_of_null: i32| {
+            frame(&[
+                &ints(&[9, 0, 0, 0]),
+                &data(&ints(&[0]), 0),
+                &result(GET_CHILDREN, &ints(&[2, 4, NULL, 0])),
+                &result(ERROR, &ints(&[-101])),
+                &data(&ints(&[NULL]), length_of_null),
+                &data(&ints(&[4, NULL]), 4),
+                &ints(&[ERROR]),
+                &[1],
+                &ints(&[-1]),
+            ])
+        };
+        let sent = reply(0);
+        for capacity in 1..=sent.len() {
+            let (mut received, pending) = (Vec::new(), Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))])));
+            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            assert_eq!(received, reply(NULL), "{capacity}");
+        }
+    }
+}

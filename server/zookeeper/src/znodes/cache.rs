@@ -1,0 +1,86 @@
+//! The names of children, sorted, for as long as nothing was made or deleted among them: paging through 20,000 asks for the list once.
+
+use std::sync::Arc;
+
+use menagerie_model::{EnsembleName, Zxid, znode::ZnodePath};
+use moka::future::Cache;
+
+use super::{ReadError, Session, Stat};
+use crate::{
+    name_list::{NameList, NameRange, Selection},
+    session::KnownAs,
+};
+
+/// Bytes of names kept, over all ensembles.
+const KEPT_BYTES: u64 = 64 * 1024 * 1024;
+/// The memory for the names of one parent.
+pub const MAX_SHOWN_NAME_BYTES: usize = 24 << 20;
+/// How long they are kept at most.
+const KEPT_FOR: std::time::Duration = std::time::Duration::from_secs(30);
+
+/// The result of listing a znode's children.
+#[derive(Clone, Debug)]
+struct Names {
+    listed: Listed,
+    pzxid: Zxid,
+    czxid: Zxid,
+}
+
+#[derive(Clone, Debug)]
+enum Listed {
+    Whole(Arc<NameList>),
+    /// They take more than this many bytes.
+    Exceeds(usize),
+}
+
+impl Names {
+    /// Whether they still are its children: making and deleting one moves `pzxid`, making the parent anew moves `czxid`.
+    fn hold(&self, stat: &Stat) -> bool {
+        (self.pzxid, self.czxid) == (stat.pzxid, stat.czxid)
+    }
+
+    fn memory_bytes(&self) -> usize {
+        size_of::<Self>() + if let Listed::Whole(list) = &self.listed { list.memory_bytes() } else { 0 }
+    }
+}
+
+/// Lists of names by ensemble, by whom the ensemble knows who reads them, and by path.
+#[derive(Debug)]
+pub struct NamesCache {
+    lists: Cache<(EnsembleName, KnownAs, ZnodePath), Names>,
+}
+
+impl Default for NamesCache {
+    fn default() -> Self {
+        let lists = Cache::builder()
+            .weigher(|(_, _, path): &(_, _, ZnodePath), names: &Names| (path.as_str().len() + names.memory_bytes()) as u32)
+            .max_capacity(KEPT_BYTES)
+            .time_to_live(KEPT_FOR)
+            .build();
+        Self { lists }
+    }
+}
+
+impl NamesCache {
+    /// Returns the names of the children of a znode whose stat was just read, or `None` if they take more than `max_bytes`.
+    pub async fn get(
+        &self,
+        ensemble: &EnsembleName,
+        session: &Session,
+        path: &ZnodePath,
+        stat: &Stat,
+        max_bytes: usize,
+    ) -> Result<Option<Arc<NameList>>, ReadError> {
+        let key = (ensemble.clone(), session.known_as.clone(), path.clone());
+        match self.lists.get(&key).await.filter(|names| names.hold(stat)).map(|names| names.listed) {
+            Some(Listed::Whole(list)) => return Ok((list.memory_bytes() <= max_bytes).then_some(list)),
+            Some(Listed::Exceeds(bytes)) if bytes >= max_bytes => return Ok(None),
+            _ => {}
+        }
+        let (selection, stat) = session.list_into(path, Selection::new(NameRange::default(), max_bytes)).await?;
+        let list = Some(selection.finish()).filter(|list| list.rest().is_none() && list.memory_bytes() <= max_bytes).map(Arc::new);
+        let listed = list.clone().map_or(Listed::Exceeds(max_bytes), Listed::Whole);
+        self.lists.insert(key, Names { listed, pzxid: stat.pzxid, czxid: stat.czxid }).await;
+        Ok(list)
+    }
+}

@@ -1,0 +1,62 @@
+//! Sequence counters. A client can raise one only by creating children, so each step is a child that its transaction deletes again.
+
+use std::time::Duration;
+
+use menagerie_model::znode::ZnodePath;
+use tokio::time::timeout;
+use zookeeper_client::{Acls, CreateMode, Error};
+
+use super::{ReadError, Told, meaning};
+use crate::session::Session;
+
+const TIMEOUT: Duration = Duration::from_secs(15);
+const STEPS_PER_TRANSACTION: usize = 500;
+/// What creating and deleting a child takes in a request, beside its path twice.
+const STEP_BYTES: usize = 80;
+
+/// The number that a parent's next sequential child should have at least.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Counter {
+    pub parent: ZnodePath,
+    pub next: u32,
+}
+
+impl Session {
+    /// Returns how many steps each counter lacks. A parent that is missing or unreadable lacks all.
+    pub async fn missing_steps(&self, counters: &[Counter]) -> Result<Vec<u32>, ReadError> {
+        let parents: Vec<ZnodePath> = counters.iter().map(|counter| counter.parent.clone()).collect();
+        let missing = |(counter, told): (&Counter, Told)| match told {
+            Told::Stat(stat) => counter.next.saturating_sub(stat.sequence()),
+            Told::Denied | Told::Gone => counter.next,
+        };
+        Ok(counters.iter().zip(self.stats(&parents).await?).map(missing).collect())
+    }
+
+    /// Advances a counter by so many steps, and returns whether it is then high enough. No client ever sees the children.
+    pub async fn advance(&self, counter: &Counter, steps: u32) -> Result<bool, ReadError> {
+        let child = counter.parent.child(&format!("menagerie-{:08x}", rand::random::<u32>()));
+        let step_bytes = STEP_BYTES + 2 * child.as_str().len();
+        let per_transaction = (self.request_limit.accepted_bytes() / step_bytes).saturating_sub(1).clamp(1, STEPS_PER_TRANSACTION);
+        let mut left = steps as usize;
+        while left > 0 {
+            let steps = left.min(per_transaction);
+            match timeout(TIMEOUT, self.create_and_delete(&child, steps)).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning) {
+                Ok(()) => left -= steps,
+                Err(lost @ ReadError::Lost(_)) => return Err(lost),
+                Err(_) => return Ok(false),
+            }
+            self.give_way().await?;
+        }
+        Ok(self.missing_steps(std::slice::from_ref(counter)).await? == [0])
+    }
+
+    async fn create_and_delete(&self, child: &ZnodePath, times: usize) -> Result<(), Error> {
+        let mut writer = self.client.new_multi_writer();
+        for _ in 0..times {
+            writer.add_create(child.as_str(), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all()))?;
+            writer.add_delete(child.as_str(), None)?;
+        }
+        writer.commit().await?;
+        Ok(())
+    }
+}

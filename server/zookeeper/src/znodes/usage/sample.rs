@@ -1,0 +1,102 @@
+//! Which children stand for their siblings. Pure.
+
+use std::{
+    collections::BinaryHeap,
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+};
+
+use menagerie_model::znode::ZnodePath;
+
+use crate::name_list::NameSink;
+
+/// A znode of the sample.
+#[derive(Clone)]
+pub struct Sampled {
+    pub path: ZnodePath,
+    /// For how many of the whole tree it stands.
+    pub weight: f64,
+    /// The child of the root that it belongs to, once that is counted.
+    pub branch: Option<usize>,
+}
+
+impl Sampled {
+    pub fn root(path: &ZnodePath) -> Self {
+        Self { path: path.clone(), weight: 1.0, branch: None }
+    }
+}
+
+/// Chooses children of one parent by a hash of their paths: no pattern in names misleads, and a tree that is the same tomorrow has not grown.
+pub struct Sampler {
+    pub parent: Sampled,
+    /// The number of all its children.
+    pub children: u64,
+    /// The length of all their names.
+    pub name_bytes: u64,
+    max_chosen: usize,
+    chosen: BinaryHeap<(u64, String)>,
+}
+
+impl Sampler {
+    pub fn new(parent: &Sampled, max_chosen: usize) -> Self {
+        Self { parent: parent.clone(), children: 0, name_bytes: 0, max_chosen, chosen: BinaryHeap::new() }
+    }
+
+    pub fn into_sample(self) -> impl Iterator<Item = Sampled> {
+        let Sampled { path, weight, branch } = self.parent;
+        let weight = weight * (self.children as f64 / self.chosen.len() as f64);
+        self.chosen.into_sorted_vec().into_iter().map(move |(_, name)| Sampled { path: path.child(&name), weight, branch })
+    }
+}
+
+impl NameSink for Sampler {
+    fn add(&mut self, name: &str) {
+        self.children += 1;
+        self.name_bytes += name.len() as u64;
+        let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one((&self.parent.path, name));
+        if self.chosen.len() < self.max_chosen {
+            self.chosen.push((hash, name.to_owned()));
+        } else if let Some(mut highest) = self.chosen.peek_mut().filter(|highest| hash < highest.0) {
+            *highest = (hash, name.to_owned());
+        }
+    }
+}
+
+/// The most children that any parent gives to a level: small families give all, and the large ones share what is left.
+pub fn quota(mut children: Vec<usize>, level: usize) -> usize {
+    children.sort_unstable();
+    let mut left = level;
+    for (index, own) in children.iter().enumerate() {
+        let share = left / (children.len() - index);
+        if *own > share {
+            return share.max(1);
+        }
+        left -= own;
+    }
+    level
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn small_families_are_read_whole_and_large_ones_share_the_rest() {
+        assert_eq!([quota(vec![3, 5], 100), quota(vec![900, 10, 300], 100), quota(vec![2; 200], 100)], [100, 45, 1]);
+    }
+
+    #[test]
+    fn a_sample_stands_for_all_whatever_the_order_or_pattern_of_names() {
+        let mut names: Vec<String> = (0..20_000).map(|n| format!("item-{n:05}")).collect();
+        let sample_of = |names: &[String]| {
+            let mut sampler = Sampler::new(&Sampled::root(&ZnodePath::root()), 2_000);
+            names.iter().for_each(|name| sampler.add(name));
+            sampler.into_sample()
+        };
+        let sample: Vec<Sampled> = sample_of(&names).collect();
+        assert_eq!(sample.iter().map(|znode| znode.weight).sum::<f64>(), 20_000.0);
+        let tenths: f64 = sample.iter().filter(|znode| znode.path.as_str().ends_with('0')).map(|znode| znode.weight).sum();
+        assert!((1_500.0..2_500.0).contains(&tenths), "{tenths}");
+        names.reverse();
+        assert!(sample_of(&names).zip(&sample).all(|(again, first)| again.path == first.path));
+    }
+}

@@ -1,0 +1,288 @@
+//! What a walk has before it, in its order. A round asks for the first things that are not known, whichever parents they have: so requests are full in a
+//! tree of any shape, and what is read ahead grows with the depth of the tree and not with its size. Pure.
+
+use std::{collections::VecDeque, mem};
+
+use menagerie_model::znode::ZnodePath;
+
+use super::{
+    super::{
+        MAX_LIST_BYTES,
+        many::{Answer, Read, Reply},
+    },
+    Found, Step,
+};
+use crate::{
+    name_list::{NameList, NameRange},
+    relay::MAX_REPLY_DATA_BYTES,
+};
+
+/// So many names in a list count as one read.
+const NAMES_A_READ: usize = 16;
+/// A longer list is not read ahead, so that only those of the current path are held.
+const LISTED_ALONE: usize = 10_000;
+/// Behind so many bytes that wait for their turn nothing more is read, and large data that was read earlier is dropped.
+const AHEAD: usize = 4 << 20;
+/// Once so many bytes wait in all, as the small znodes of many levels can, rounds shrink to a few reads.
+const MAX_HELD_BYTES: usize = 12 << 20;
+/// The paths of one round, which are copied into its requests.
+const MAX_ROUND_PATH_BYTES: usize = 512 << 10;
+const MIN_DROPPED_BYTES: usize = 1_000;
+/// The names that a walk holds, of all parents together. It exceeds the limit of one list.
+const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
+/// Of a parent with more children than this, a sample is read first. A member builds each reply whole in its heap, so one request for hundreds of
+/// large znodes could exhaust that.
+const WIDE: usize = 32;
+const SAMPLE: usize = 2;
+
+#[derive(Default)]
+pub struct Frontier {
+    slots: VecDeque<Slot>,
+    /// How many have begun.
+    rounds: u64,
+}
+
+enum Slot {
+    /// It waits for those before it.
+    Known(Step),
+    /// So many reads of the round with that number, which is under way.
+    Asked { round: u64, reads: usize },
+    /// A znode whose data must be read again, with its size. Its children follow in slots of their own.
+    WithoutData(ZnodePath, usize),
+    /// The same, while the round with that number reads it.
+    AskedAgain(u64),
+    /// The children of a znode, of which only the number is known.
+    Unlisted(ZnodePath, usize),
+    /// The same for a parent with very many, or with very long names. They are listed in parts.
+    UnlistedRange(ZnodePath, NameRange),
+    /// Children of which only the names are known, from the index `next` on; never none.
+    Unread { parent: ZnodePath, names: NameList, next: usize, size: ChildSize },
+}
+
+/// The size to expect of unread children.
+#[derive(Clone, Copy)]
+enum ChildSize {
+    Unsampled,
+    /// The slot before this one is the sample.
+    Sampling,
+    Bytes(usize),
+}
+
+impl Slot {
+    fn held_bytes(&self) -> usize {
+        match self {
+            Slot::Known(Step::Found(found)) => size_of::<Slot>() + found.path.as_str().len() + found.bytes().len(),
+            Slot::Known(Step::Denied(path)) | Slot::WithoutData(path, _) => size_of::<Slot>() + path.as_str().len(),
+            _ => 0,
+        }
+    }
+}
+
+/// Reads that are sent together.
+pub struct Round {
+    pub request: Request,
+    number: u64,
+}
+
+pub enum Request {
+    Reads(Vec<Read>),
+    /// A part of the names of a parent's children.
+    Names(ZnodePath, NameRange),
+}
+
+impl Round {
+    pub const fn is_empty(&self) -> bool {
+        matches!(&self.request, Request::Reads(reads) if reads.is_empty())
+    }
+}
+
+impl Frontier {
+    /// One znode, with whatever is below it.
+    pub fn at(root: &ZnodePath) -> Self {
+        let mut this = Self::default();
+        this.put_first(root.parent().unwrap_or_else(ZnodePath::root), NameList::from_iter([root.name()]));
+        this
+    }
+
+    /// Puts children before everything else.
+    pub fn put_first(&mut self, parent: ZnodePath, names: NameList) {
+        if names.is_empty() {
+            return;
+        }
+        if let Some(rest) = names.rest() {
+            self.slots.push_front(Slot::UnlistedRange(parent.clone(), rest.clone()));
+        }
+        let size = if names.len() > WIDE { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
+        self.slots.push_front(Slot::Unread { parent, names, next: 0, size });
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.slots.is_empty()
+    }
+
+    /// The steps before which nothing is unknown.
+    pub fn take_ready(&mut self) -> Vec<Step> {
+        let ready = self.slots.iter().take_while(|slot| matches!(slot, Slot::Known(_))).count();
+        let steps = self.slots.drain(..ready).filter_map(|slot| if let Slot::Known(step) = slot { Some(step) } else { None }).collect();
+        self.drop_distant_data();
+        self.drop_distant_names();
+        steps
+    }
+
+    /// Each level of a deep tree puts its znodes before those that were read ahead, which would otherwise pile up.
+    fn drop_distant_data(&mut self) {
+        let mut ahead = 0;
+        for slot in &mut self.slots {
+            if ahead < AHEAD {
+                ahead += slot.held_bytes();
+            } else if let Slot::Known(Step::Found(found)) = slot
+                && found.bytes().len() >= MIN_DROPPED_BYTES
+            {
+                *slot = Slot::WithoutData(found.path.clone(), found.bytes().len());
+            }
+        }
+    }
+
+    /// Drops the lists that exceed [`MAX_NAME_BYTES`], such as those of wide ancestors. They are listed again when their turn comes.
+    pub fn drop_distant_names(&mut self) {
+        let mut held_bytes = 0;
+        for slot in &mut self.slots {
+            let Slot::Unread { parent, names, next, .. } = slot else { continue };
+            if held_bytes == 0 || held_bytes + names.memory_bytes() <= MAX_NAME_BYTES {
+                held_bytes += names.memory_bytes();
+            } else if let Some(unread) = names.range_from(*next) {
+                *slot = Slot::UnlistedRange(parent.clone(), unread);
+            }
+        }
+    }
+
+    /// So many reads at most, of the first that no other round has; none where that would be too far ahead.
+    pub fn begin(&mut self, mut left: usize) -> Round {
+        self.rounds += 1;
+        let round = self.rounds;
+        let mut reads = Vec::new();
+        let (mut ahead, mut expected_bytes, mut index) = (0, 0, 0);
+        if self.slots.iter().map(Slot::held_bytes).sum::<usize>() > MAX_HELD_BYTES {
+            left = left.min(SAMPLE);
+        }
+        let mut path_bytes = 0;
+        while left > 0
+            && path_bytes < MAX_ROUND_PATH_BYTES
+            && ahead < AHEAD
+            && let Some(slot) = self.slots.get_mut(index)
+        {
+            let free_bytes = MAX_REPLY_DATA_BYTES.saturating_sub(expected_bytes);
+            match slot {
+                Slot::Known(_) => ahead += slot.held_bytes(),
+                Slot::Asked { .. } | Slot::AskedAgain(_) | Slot::Unread { size: ChildSize::Sampling, .. } => {}
+                Slot::WithoutData(_, bytes) | Slot::Unread { size: ChildSize::Bytes(bytes), .. }
+                    if *bytes > free_bytes && !reads.is_empty() =>
+                {
+                    break;
+                }
+                Slot::WithoutData(path, bytes) => {
+                    left -= 1;
+                    expected_bytes += *bytes;
+                    path_bytes += path.as_str().len();
+                    reads.push(Read::Data(path.clone()));
+                    *slot = Slot::AskedAgain(round);
+                }
+                Slot::UnlistedRange(..) if index > 0 => break,
+                Slot::UnlistedRange(path, range) => {
+                    let listing = Round { request: Request::Names(path.clone(), mem::take(range)), number: round };
+                    *slot = Slot::Asked { round, reads: 1 };
+                    return listing;
+                }
+                Slot::Unlisted(path, children) => {
+                    left = left.saturating_sub(1 + *children / NAMES_A_READ);
+                    path_bytes += path.as_str().len();
+                    reads.push(Read::Children(path.clone()));
+                    *slot = Slot::Asked { round, reads: 1 };
+                }
+                Slot::Unread { parent, names, next, size } => {
+                    let unread = names.len() - *next;
+                    let wanted = if let ChildSize::Bytes(bytes) = *size {
+                        let taken = left.min(unread).min(free_bytes.checked_div(bytes).unwrap_or(left).max(1));
+                        expected_bytes += taken * bytes;
+                        taken
+                    } else {
+                        *size = ChildSize::Sampling;
+                        left.min(SAMPLE)
+                    };
+                    let mut taken = 0;
+                    for path in names.range(*next..*next + wanted).map(|name| parent.child(name)) {
+                        taken += 1;
+                        path_bytes += path.as_str().len();
+                        reads.push(Read::Data(path));
+                        if path_bytes >= MAX_ROUND_PATH_BYTES {
+                            break;
+                        }
+                    }
+                    left -= taken;
+                    *next += taken;
+                    let asked = Slot::Asked { round, reads: taken };
+                    if taken < unread { self.slots.insert(index, asked) } else { *slot = asked }
+                }
+            }
+            index += 1;
+        }
+        Round { request: Request::Reads(reads), number: round }
+    }
+
+    /// Puts a reply in the place of each read.
+    pub fn end(&mut self, ended: Round, replies: Vec<Reply>) {
+        let reads = match ended.request {
+            Request::Reads(reads) => reads,
+            Request::Names(parent, _) => vec![Read::Children(parent)],
+        };
+        let is_ended = |slot: &Slot| matches!(slot, Slot::Asked { round, .. } | Slot::AskedAgain(round) if *round == ended.number);
+        let last = self.slots.iter().rposition(is_ended);
+        let touched: Vec<Slot> = self.slots.drain(..last.map_or(0, |last| last + 1)).collect();
+        let mut answered = reads.into_iter().zip(replies).rev();
+        for slot in touched.into_iter().rev() {
+            match slot {
+                Slot::Asked { reads, .. } if is_ended(&slot) => {
+                    let run: Vec<(Read, Reply)> = answered.by_ref().take(reads).collect();
+                    if let Some(Slot::Unread { size: size @ ChildSize::Sampling, .. }) = self.slots.front_mut() {
+                        *size = ChildSize::Bytes(run.iter().filter_map(|(_, reply)| reply.data_bytes()).max().unwrap_or(0));
+                    }
+                    for (Read::Data(path) | Read::Children(path), reply) in run {
+                        self.expect_children(&path, &reply);
+                        self.learn(path, reply);
+                    }
+                }
+                Slot::AskedAgain(_) if is_ended(&slot) => {
+                    if let Some((Read::Data(path), reply)) = answered.next() {
+                        self.learn(path, reply);
+                    }
+                }
+                other => self.slots.push_front(other),
+            }
+        }
+    }
+
+    fn expect_children(&mut self, path: &ZnodePath, reply: &Reply) {
+        if let Reply::Answer(Answer::Data(_, stat)) | Reply::Omitted(stat) = reply
+            && stat.num_children > 0
+        {
+            self.slots.push_front(match stat.num_children.unsigned_abs() as usize {
+                children @ ..=LISTED_ALONE => Slot::Unlisted(path.clone(), children),
+                _ => Slot::UnlistedRange(path.clone(), NameRange::default()),
+            });
+        }
+    }
+
+    fn learn(&mut self, path: ZnodePath, reply: Reply) {
+        match reply {
+            Reply::Omitted(stat) => self.slots.push_front(Slot::WithoutData(path, stat.data_length.unsigned_abs() as usize)),
+            Reply::OmittedNames => self.slots.push_front(Slot::UnlistedRange(path, NameRange::default())),
+            Reply::Answer(Answer::Data(data, stat)) => self.slots.push_front(Slot::Known(Step::Found(Found { path, stat, data }))),
+            Reply::Answer(Answer::Children(names)) => self.put_first(path, names),
+            Reply::Answer(Answer::Denied) => self.slots.push_front(Slot::Known(Step::Denied(path))),
+            Reply::Answer(Answer::Gone) => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,72 @@
+//! Which of some znodes have other data or are gone: one watch each, set again at the next look after it fired, and removed when this is dropped. A znode that is
+//! written a thousand times between two looks costs one event.
+
+use std::collections::BTreeMap;
+
+use futures::{
+    FutureExt,
+    future::{BoxFuture, join_all},
+};
+use menagerie_model::{Zxid, live::Moved, znode::ZnodePath};
+use tokio::task::unconstrained;
+use zookeeper_client::SessionId;
+
+use super::{ReadError, answer, convert};
+use crate::session::Session;
+
+/// The watches of one page.
+pub struct Watches {
+    session: Option<SessionId>,
+    znodes: BTreeMap<ZnodePath, Watched>,
+}
+
+#[derive(Default)]
+struct Watched {
+    /// When its data was written, at the first look.
+    first: Option<Zxid>,
+    moved: Option<Moved>,
+    fired: Option<BoxFuture<'static, ()>>,
+}
+
+impl Watches {
+    /// None is set before the first look.
+    pub fn of(paths: Vec<ZnodePath>) -> Self {
+        Self { session: None, znodes: paths.into_iter().map(|path| (path, Watched::default())).collect() }
+    }
+
+    /// What has happened since the first look. Servers before 3.6 get no watches: the oldest close a session that removes one.
+    pub async fn look(&mut self, session: &Session) -> Result<Vec<(ZnodePath, Moved)>, ReadError> {
+        if !session.reads_many {
+            return Ok(Vec::new());
+        }
+        let id = session.client.session_id();
+        let is_same = self.session.replace(id) == Some(id);
+        let mut due = Vec::new();
+        for (path, znode) in &mut self.znodes {
+            znode.fired.take_if(|fired| !is_same || unconstrained(fired).now_or_never().is_some());
+            if znode.fired.is_none() {
+                due.push(znode.watch(session, path));
+            }
+        }
+        join_all(due).await.into_iter().collect::<Result<(), _>>()?;
+        Ok(self.znodes.iter().filter_map(|(path, znode)| Some((path.clone(), znode.moved?))).collect())
+    }
+}
+
+impl Watched {
+    async fn watch(&mut self, session: &Session, path: &ZnodePath) -> Result<(), ReadError> {
+        let (stat, watcher) = match answer(session.client.check_and_watch_stat(path.as_str())).await {
+            Err(ReadError::NoAuth) => {
+                self.fired = Some(std::future::pending().boxed());
+                return Ok(());
+            }
+            told => told?,
+        };
+        self.fired = Some(watcher.changed().map(drop).boxed());
+        self.moved = match stat.map(|stat| convert::stat(&stat).mzxid) {
+            Some(written) => (*self.first.get_or_insert(written) != written).then_some(Moved::Changed),
+            None => Some(Moved::Gone),
+        };
+        Ok(())
+    }
+}

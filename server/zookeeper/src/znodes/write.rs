@@ -1,0 +1,292 @@
+//! Writing znodes. Writes that belong together are sent as one transaction as long as a server takes it; more are sent as several, one after the other.
+
+mod clear;
+mod made;
+
+use std::{iter::once, sync::Arc, time::Duration};
+
+use menagerie_model::{
+    Zxid,
+    znode::{Acl, ZnodePath, change::ZnodeMode},
+};
+use serde::{Deserialize, Serialize};
+use tokio::time::timeout;
+use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
+
+pub use self::clear::Missed;
+use super::{ReadError, base64_text, convert, meaning};
+use crate::{relay::to_wire, session::Session};
+
+/// The time for one transaction.
+const LIMIT: Duration = Duration::from_secs(15);
+/// Limits of a transaction, also if the ensemble takes more.
+const MOST_BYTES: usize = 900_000;
+const MOST_WRITES: usize = 1_000;
+/// What each write of a transaction takes beyond a request of its own, and what the transaction itself takes.
+const PER_WRITE_BYTES: usize = 1;
+const PER_TRANSACTION_BYTES: usize = 17;
+
+/// One write. Each names the version that it expects, so that it never takes away what nobody has seen.
+///
+/// A recreated znode starts at version 0 again, so a write also names the `czxid`. ZooKeeper can't check that; it is compared just before sending.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Write {
+    /// A new znode.
+    Create {
+        path: ZnodePath,
+        #[serde(with = "base64_text")]
+        data: Option<Vec<u8>>,
+        acl: Vec<Acl>,
+        mode: ZnodeMode,
+        ttl_s: Option<u32>,
+        /// The sequence counter that it should have once its children are there. [`Session::write`] ignores it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        sequence: Option<u32>,
+    },
+    /// Other data.
+    Set {
+        path: ZnodePath,
+        #[serde(with = "base64_text")]
+        data: Option<Vec<u8>>,
+        version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
+    },
+    /// Another ACL; the version is that of the ACL.
+    Acl {
+        path: ZnodePath,
+        /// Shared by all znodes of a subtree.
+        acl: Arc<[Acl]>,
+        version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
+    },
+    /// No such znode any more.
+    Delete {
+        path: ZnodePath,
+        version: i32,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        czxid: Option<Zxid>,
+    },
+}
+
+impl Write {
+    /// The znode.
+    pub const fn path(&self) -> &ZnodePath {
+        match self {
+            Write::Create { path, .. } | Write::Set { path, .. } | Write::Acl { path, .. } | Write::Delete { path, .. } => path,
+        }
+    }
+
+    /// The ACL that it gives the znode.
+    pub fn acl(&self) -> Option<&[Acl]> {
+        match self {
+            Write::Create { acl, .. } => Some(acl),
+            Write::Acl { acl, .. } => Some(acl),
+            Write::Set { .. } | Write::Delete { .. } => None,
+        }
+    }
+
+    /// The transaction that created the znode it is meant for.
+    pub const fn czxid(&self) -> Option<Zxid> {
+        match self {
+            Write::Create { .. } => None,
+            Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } => *czxid,
+        }
+    }
+
+    /// The size of its request, as a server counts it against `jute.maxbuffer`.
+    pub fn bytes(&self) -> usize {
+        // Each string and list has a length of 4 bytes, and each ACL entry its permissions.
+        let of_data = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
+        let of_acl = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
+        let body = match self {
+            Write::Create { data, acl, ttl_s, .. } => of_data(data) + of_acl(acl) + ttl_s.map_or(0, |_| 8),
+            Write::Set { data, .. } => of_data(data),
+            Write::Acl { acl, .. } => of_acl(acl),
+            Write::Delete { .. } => 0,
+        };
+        // The header, the path, and the version or the flags.
+        8 + 4 + self.path().as_str().len() + body + 4
+    }
+
+    /// The size of the largest transaction that these writes should be sent in.
+    pub fn transaction_bytes(writes: &[Write]) -> usize {
+        MOST_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
+    }
+}
+
+/// The result of a [`Write::Create`].
+#[derive(Clone, Debug)]
+pub struct Created {
+    /// Of a sequential znode, with its number.
+    pub path: ZnodePath,
+    /// `None` if the server didn't say (ZOOKEEPER-4026), or its answer was lost.
+    pub czxid: Option<Zxid>,
+}
+
+/// A write failed. Those of its transaction were not made, and none after it.
+#[derive(Debug, thiserror::Error)]
+#[error("could not write znode {path}, after {done} writes")]
+pub struct WriteError {
+    /// The first that could not be made.
+    pub path: ZnodePath,
+    /// So many were made before.
+    pub done: usize,
+    /// So many were sent together with it; none if it failed before that.
+    pub sent: usize,
+    /// Why.
+    #[source]
+    pub cause: Error,
+}
+
+impl Session {
+    /// Makes writes in their order, and adds to `created` for each znode that was created.
+    ///
+    /// A recreated znode fails with [`Error::BadVersion`].
+    pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
+        let mut done = 0;
+        for part in parts(writes, self.request_limit.accepted_bytes()) {
+            let failed = |sent: usize, (index, cause): (usize, Error)| WriteError { path: part[index].path().clone(), done, sent, cause };
+            let checked = timeout(LIMIT, check_identities(&self.client, part)).await.unwrap_or(Err((0, Error::Timeout)));
+            checked.map_err(|failure| failed(0, failure))?;
+            let sent = match part {
+                [one] => timeout(LIMIT, alone(&self.client, one)).await.unwrap_or(Err(Error::Timeout)).map_err(|cause| (0, cause)),
+                together => timeout(LIMIT, transaction(&self.client, together)).await.unwrap_or(Err((0, Error::Timeout))),
+            };
+            created.extend(sent.map_err(|failure| failed(part.len(), failure))?);
+            done += part.len();
+        }
+        Ok(())
+    }
+
+    /// Returns whether the servers know the scheme of an entry, by creating and deleting a znode with it in one transaction.
+    pub async fn accepts_acl(&self, entry: &Acl) -> Result<bool, ReadError> {
+        let path = ZnodePath::root().child(&format!("menagerie-{:08x}", rand::random::<u32>()));
+        let create = Write::Create {
+            path: path.clone(),
+            data: None,
+            acl: vec![entry.clone()],
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: None,
+        };
+        let writes = [create, Write::Delete { path, version: 0, czxid: None }];
+        let tried = timeout(LIMIT, transaction(&self.client, &writes)).await.map_err(|_| ReadError::Lost(None))?;
+        // Any other refusal meets the real writes, too.
+        Ok(!matches!(tried, Err((_, Error::InvalidAcl))))
+    }
+
+    /// Waits until this session's member has everything that the leader has committed.
+    pub async fn catch_up(&self) -> Result<(), ReadError> {
+        timeout(LIMIT, self.client.sync("/")).await.map_err(|_| ReadError::Lost(None))?.map_err(meaning)
+    }
+}
+
+/// Fails with the index of the first write whose znode isn't the one that it is meant for.
+async fn check_identities(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
+    if writes.iter().all(|write| write.czxid().is_none()) {
+        return Ok(());
+    }
+    // A follower may lag. The server answers the reads after the sync.
+    let synced = client.sync("/");
+    let mut asked = Vec::new();
+    for (index, write) in writes.iter().enumerate() {
+        asked.extend(write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))));
+    }
+    synced.await.map_err(|cause| (0, cause))?;
+    for (index, czxid, answer) in asked {
+        match answer.await.map_err(|cause| (index, cause))? {
+            Some(stat) if convert::stat(&stat).czxid == czxid => {}
+            Some(_) => return Err((index, Error::BadVersion)),
+            None => return Err((index, Error::NoNode)),
+        }
+    }
+    Ok(())
+}
+
+fn created(path: ZnodePath, stat: &zookeeper_client::Stat) -> Created {
+    Created { path, czxid: (!stat.is_invalid()).then(|| convert::stat(stat).czxid) }
+}
+
+async fn alone(client: &Client, write: &Write) -> Result<Vec<Created>, Error> {
+    match write {
+        Write::Create { path, data, acl, mode, ttl_s, .. } => {
+            let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
+            let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s)).await?;
+            let numbered = ZnodePath::parse(&format!("{path}{number}")).ok().filter(|_| *mode == ZnodeMode::Sequential);
+            return Ok(vec![created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
+        }
+        Write::Set { path, data, version, .. } => {
+            client.set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)).await?;
+        }
+        Write::Acl { path, acl, version, .. } => {
+            let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
+            client.set_acl(path.as_str(), &acl, Some(*version)).await?;
+        }
+        Write::Delete { path, version, .. } => client.delete(path.as_str(), Some(*version)).await?,
+    }
+    Ok(Vec::new())
+}
+
+async fn transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, (usize, Error)> {
+    let mut writer = client.new_multi_writer();
+    for (index, write) in writes.iter().enumerate() {
+        let added = match write {
+            Write::Create { path, data, acl, mode, ttl_s, .. } => {
+                let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
+                writer.add_create(path.as_str(), to_wire(data.as_deref()), &options(&acl, *mode, *ttl_s))
+            }
+            Write::Set { path, data, version, .. } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
+            Write::Delete { path, version, .. } => writer.add_delete(path.as_str(), Some(*version)),
+            // They stand alone: see `parts`.
+            Write::Acl { .. } => Err(Error::Unimplemented),
+        };
+        added.map_err(|cause| (index, cause))?;
+    }
+    let results = writer.commit().await.map_err(|error| match error {
+        MultiWriteError::OperationFailed { index, source } => (index, source),
+        MultiWriteError::RequestFailed { source } => (0, source),
+    })?;
+    let creations = writes.iter().zip(results).filter_map(|(write, result)| match result {
+        MultiWriteResult::Create { stat, .. } => Some(created(write.path().clone(), &stat)),
+        _ => None,
+    });
+    Ok(creations.collect())
+}
+
+fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -> CreateOptions<'_> {
+    let mode = match mode {
+        ZnodeMode::Persistent => CreateMode::Persistent,
+        ZnodeMode::Sequential => CreateMode::PersistentSequential,
+        ZnodeMode::Container => CreateMode::Container,
+    };
+    let options = mode.with_acls(Acls::new(acl));
+    match ttl_s {
+        Some(seconds) => options.with_ttl(Duration::from_secs(seconds.into())),
+        None => options,
+    }
+}
+
+/// Writes as they are sent. ZooKeeper takes no ACL into a transaction.
+fn parts(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
+    let most_bytes = accepted_bytes.min(MOST_BYTES) - PER_TRANSACTION_BYTES;
+    let (mut parts, mut from, mut bytes) = (Vec::new(), 0, 0);
+    let is_acl = |write: &Write| matches!(write, Write::Acl { .. });
+    for (index, write) in writes.iter().enumerate() {
+        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > most_bytes || index - from == MOST_WRITES;
+        let stands_apart = is_acl(write) || index > from && is_acl(&writes[index - 1]);
+        if index > from && (is_full || stands_apart) {
+            parts.push(from);
+            (from, bytes) = (index, 0);
+        }
+        bytes += write.bytes() + PER_WRITE_BYTES;
+    }
+    parts.push(from);
+    let ends = parts.iter().copied().skip(1).chain(once(writes.len()));
+    parts.iter().zip(ends).map(|(from, end)| &writes[*from..end]).filter(|part| !part.is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,36 @@
+//! What became of a write whose answer was lost.
+
+use menagerie_model::znode::change::ZnodeMode;
+
+use super::Write;
+use crate::{session::Session, znodes::ReadError};
+
+impl Session {
+    /// Whether a write is there to be seen, once this session's member knows all that the leader does. Nothing where that cannot be told. What is not there may
+    /// still be on its way, as long as the session that sent it lives. That one must not be taken up through another member to end it: a follower of 3.9.4 takes
+    /// the requests of both connections for each other's, and ends (`Committed proposal cached out of order`).
+    pub async fn has_made(&self, write: &Write) -> Option<bool> {
+        self.catch_up().await.ok()?;
+        let now = self.data_and_stat(write.path()).await;
+        match (write, now) {
+            (Write::Create { mode: ZnodeMode::Sequential, .. }, _)
+            | (_, Err(ReadError::NoAuth | ReadError::Lost(_) | ReadError::Other(_))) => None,
+            (_, Ok((_, stat))) if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => None,
+            (Write::Delete { .. }, Err(ReadError::NoNode)) => Some(true),
+            (Write::Create { .. }, Err(ReadError::NoNode)) => Some(false),
+            (Write::Create { data, .. }, Ok((now, stat))) => (stat.version == 0 && now == *data).then_some(true),
+            (Write::Set { data, version, .. }, Ok((now, stat))) => match stat.version - version {
+                0 => Some(false),
+                1 if now == *data => Some(true),
+                _ => None,
+            },
+            (Write::Acl { version, .. }, Ok((_, stat))) => match stat.aversion - version {
+                0 => Some(false),
+                1 => Some(true),
+                _ => None,
+            },
+            (Write::Delete { version, .. }, Ok((_, stat))) => (stat.version == *version).then_some(false),
+            _ => None,
+        }
+    }
+}
