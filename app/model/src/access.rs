@@ -1,4 +1,6 @@
-//! People and what they may do: one table role × verb, bound to a part of the fleet. Deny by default; nothing else grants anything.
+//! Users and their permissions.
+//!
+//! Roles grant verbs, and a binding applies a role to a scope of the fleet. Access is denied by default, and only bindings grant it.
 
 mod account;
 mod company;

@@ -1,4 +1,4 @@
-//! The deeds of this panel: what can be asked for.
+//! The actions that a user can request, with their forms and validation.
 
 pub mod create;
 pub mod forms;
@@ -8,36 +8,35 @@ pub mod size;
 
 use serde::{Deserialize, Serialize};
 
-/// The deeds of this panel.
+/// An action on an ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ActionKind {
-    /// Makes an ensemble.
+    /// Creates an ensemble.
     Create,
     /// Changes the number of voters.
     Scale,
     /// Restarts every member, the leader last.
     Restart,
-    /// Ends it.
+    /// Deletes the ensemble.
     Delete,
     /// Changes ZooKeeper's version.
     Upgrade,
-    /// Gives settings other values.
+    /// Changes ZooKeeper settings.
     Configure,
-    /// Changes the pod template: resources, heap, where pods may run, what they are called.
+    /// Changes the pod template: resources, heap, placement, labels and annotations.
     PodTemplate,
-    /// Ends every member and keeps their volumes.
+    /// Stops every member and keeps the volumes.
     Stop,
-    /// Brings the members of a stopped ensemble back.
+    /// Starts a stopped ensemble.
     Start,
-    /// Puts an ensemble right whose change came to nothing.
+    /// Repairs an ensemble after a failed change.
     Repair,
-    /// Fills a member anew that is lost for good.
+    /// Rebuilds a member that is permanently lost.
     Replace,
 }
 
 impl ActionKind {
-    /// All of them.
     pub const ALL: [ActionKind; 11] = [
         ActionKind::Create,
         ActionKind::Scale,
@@ -52,7 +51,7 @@ impl ActionKind {
         ActionKind::Delete,
     ];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             ActionKind::Create => "create",
@@ -69,7 +68,6 @@ impl ActionKind {
         }
     }
 
-    /// The deed with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|a| a.key() == key)
     }

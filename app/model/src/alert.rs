@@ -1,4 +1,4 @@
-//! Alerts: rules that have held for long enough, and what people do about them.
+//! Alerts, which fire when a rule's condition has held for long enough, and their mutes and deliveries.
 
 pub mod page;
 mod rule;
@@ -12,139 +12,135 @@ pub use threshold::{InForce, Threshold, ThresholdForm};
 
 use crate::{Timestamp, access::Scope, ensemble::finding::Finding};
 
-/// One time that a rule held. This is stored as JSON: fields may be added with a default, and none is renamed.
+/// One firing of a rule. Stored as JSON: new fields need a default, and serialised names must not change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Alert {
-    /// Its id.
     pub id: String,
-    /// An ensemble; a cluster or everything where that or Menagerie itself is the cause.
+    /// Usually an ensemble. A cluster if that is the cause, or everything if Menagerie itself is.
     pub on: Scope,
-    /// What held.
     pub rule: Rule,
-    /// Since when it has.
+    /// When the condition began to hold.
     pub since: Timestamp,
-    /// When it had been over for long enough.
+    /// When the condition had been clear for long enough.
     pub resolved_at: Option<Timestamp>,
-    /// Why it fired.
     pub evidence: Evidence,
-    /// Who took it on.
     pub acknowledged_by: Option<String>,
-    /// Receivers that still have to hear of its end, each with whether it has confirmed the beginning.
+    /// The receivers that still need the resolution, each with whether it confirmed the firing notification.
     pub told: BTreeMap<String, bool>,
 }
 
 impl Alert {
-    /// Whether nothing more will happen to it.
+    /// Returns whether the alert is resolved and has no notifications left to send.
     pub fn is_settled(&self) -> bool {
         self.resolved_at.is_some() && self.told.is_empty()
     }
 }
 
-/// What was seen.
+/// The observation that caused an alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Evidence {
-    /// The rule says all.
+    /// No detail beyond the rule itself.
     Plain,
     /// The worst finding.
     Finding(Finding),
-    /// The worst member's number, in the unit of the rule.
+    /// The worst member's value, in the rule's unit.
     Number { pod: String, value: u32, limit: u32 },
 }
 
-/// Alerts that are not sent for a while.
+/// A temporary suppression of notifications.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mute {
-    /// Its id.
     pub id: String,
-    /// Where.
     pub on: Scope,
-    /// All, without one.
+    /// `None` mutes all rules.
     pub rule: Option<Rule>,
-    /// Why.
     pub reason: String,
-    /// Who asked for it.
+    /// The user who created the mute.
     pub by: String,
-    /// Its end.
     pub until: Timestamp,
 }
 
 impl Mute {
-    /// Whether it keeps an alert from being sent.
+    /// Returns whether this mute suppresses `alert` at `now`.
     pub fn covers(&self, alert: &Alert, now: Timestamp) -> bool {
         now < self.until && self.on.contains(&alert.on) && self.rule.is_none_or(|rule| rule == alert.rule)
     }
 }
 
-/// What is typed for one.
+/// The form that creates a mute.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct MuteForm {
-    /// Where.
     pub scope: String,
-    /// A rule's word; empty for all.
+    /// The key of a rule. Empty for all rules.
     pub rule: String,
-    /// For how long.
     pub hours: String,
-    /// Why.
     pub reason: String,
 }
 
-/// What happened to alerts, for the timeline. This is stored as JSON.
+/// An alert event on the timeline. Stored as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AlertEvent {
-    /// One began.
     Fired,
-    /// It ended.
     Resolved,
-    /// A receiver took the message of its beginning or its end.
-    Sent { receiver: String, is_resolved: bool },
-    /// A receiver did not.
-    NotSent { receiver: String, fault: DeliveryFault },
-    /// Somebody took it on.
-    Acknowledged { by: String },
-    /// Somebody muted it.
-    Muted { by: String, until: Timestamp, reason: String },
-    /// Somebody ended that early.
-    Unmuted { by: String },
+    /// A receiver accepted the firing or resolution notification.
+    Sent {
+        receiver: String,
+        is_resolved: bool,
+    },
+    /// Delivery to a receiver failed.
+    NotSent {
+        receiver: String,
+        fault: DeliveryFault,
+    },
+    Acknowledged {
+        by: String,
+    },
+    Muted {
+        by: String,
+        until: Timestamp,
+        reason: String,
+    },
+    /// A user ended a mute early.
+    Unmuted {
+        by: String,
+    },
 }
 
-/// Why a message did not arrive. Nothing that a receiver said is in it: that may repeat a secret.
+/// The reason that a delivery failed. Contains no text from the receiver, which might echo a secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryFault {
-    /// No connection, or no TLS.
+    /// The connection or the TLS handshake failed.
     Unreachable,
-    /// No answer in time.
     Timeout,
-    /// The status of HTTP or SMTP.
+    /// The receiver returned this HTTP or SMTP status.
     Refused(u16),
-    /// A chat service answered 200, with this error code in the body.
+    /// A chat service returned 200 with this error code in the body.
     Rejected(i64),
-    /// Its TLS certificate was not accepted.
+    /// The receiver's TLS certificate was rejected.
     Certificate,
-    /// An answer in another protocol, or half of one.
+    /// The response was truncated or in another protocol.
     Nonsense,
-    /// Its address or its secret can't be read.
+    /// The receiver's address or secret can't be read.
     Misconfigured,
 }
 
-/// A message to a receiver, however often it was tried.
+/// A notification to one receiver, across all attempts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Delivery {
-    /// The same for every try.
+    /// The same for every attempt.
     pub id: String,
-    /// Whom it is for.
     pub receiver: String,
-    /// When it was tried last.
+    /// Time of the last attempt.
     pub at: Timestamp,
-    /// How often.
     pub tries: u32,
-    /// Why that failed.
+    /// The error of the last attempt.
     pub fault: Option<DeliveryFault>,
-    /// Its first alert, and whether that was resolved; nothing in a test.
+    /// The first alert in the notification and whether it is resolved. `None` for a test notification.
     pub first: Option<(Scope, Rule, bool)>,
-    /// How many it has.
+    /// Number of alerts in the notification.
     pub alerts: u32,
 }

@@ -1,4 +1,4 @@
-//! The audit: who did what to what, when, from where, with what result. Rows are only ever added, each chained to the one before.
+//! The audit log: actor, action, target, time, origin and result. It is append-only, and each row is chained to the previous one by a hash.
 
 mod about;
 
@@ -7,144 +7,116 @@ use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, OperationId, Timestamp};
 
-/// What was tried.
+/// An attempted action. For operations, znodes and backups, the event records the request, whatever its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AuditAction {
-    /// A person signed in, or tried to.
+    /// A sign-in, successful or not.
     SignIn,
-    /// A person signed out.
     SignOut,
-    /// An ensemble was asked for.
+    /// Create an ensemble.
     Create,
-    /// A change of size was asked for.
     Scale,
-    /// A restart was asked for.
     Restart,
-    /// A deletion was asked for.
     Delete,
-    /// A change of settings was asked for.
+    /// Change ZooKeeper settings.
     Configure,
-    /// A change of the pod template was asked for.
+    /// Change the pod template.
     PodTemplate,
-    /// A running operation was asked to pause.
+    /// Pause a running operation.
     Pause,
-    /// A paused operation was asked to go on.
+    /// Resume a paused operation.
     Continue,
-    /// An operation was asked to end.
+    /// Abort an operation.
     Abort,
-    /// Something was asked that the roles do not give; `before` names the verb.
+    /// A request that the caller's roles don't permit. `before` names the verb.
     Ask,
-    /// An account was added.
     AddAccount,
-    /// A password was set.
     SetPassword,
-    /// An account was disabled.
     DisableAccount,
-    /// A disabled account was enabled.
     EnableAccount,
-    /// A role was bound.
     BindRole,
-    /// A binding was taken away.
     UnbindRole,
-    /// Somebody's web session was ended.
+    /// End a user's web session.
     EndSession,
-    /// An API token was made.
     CreateToken,
-    /// An API token was revoked.
     RevokeToken,
-    /// A credential for ensembles was added.
+    /// Add a credential for ensembles.
     AddCredential,
-    /// A credential for ensembles was removed.
     RemoveCredential,
-    /// A change of ZooKeeper's version was asked for.
+    /// Change the ZooKeeper version.
     Upgrade,
-    /// A stop of every member was asked for.
+    /// Stop every member.
     Stop,
-    /// A start of a stopped ensemble was asked for.
+    /// Start a stopped ensemble.
     Start,
-    /// A repair after a change that came to nothing was asked for.
+    /// Repair an ensemble after a failed change.
     Repair,
-    /// A replacement of a lost member was asked for.
+    /// Replace a lost member.
     Replace,
-    /// A package of OpenSaola was published.
+    /// Publish an OpenSaola package.
     PublishPackage,
-    /// A package was enabled.
     EnablePackage,
-    /// A package was disabled.
     DisablePackage,
-    /// A package was removed.
     RemovePackage,
-    /// A package that could not be installed was removed, and the one before it enabled.
+    /// Remove a package that failed to install, and enable the previous one.
     HealPackage,
-    /// Another package was asked for, for an ensemble.
+    /// Move an ensemble to another package.
     UpdatePackage,
-    /// That was taken back.
     CancelPackageUpdate,
-    /// A MiddlewareOperator was made.
+    /// Create a `MiddlewareOperator`.
     CreateOperator,
-    /// It was given the enabled package.
+    /// Move an operator to the enabled package.
     UpgradeOperator,
-    /// It was given its own fields back.
+    /// Restore an operator's own field values.
     RestoreOperator,
-    /// It was removed.
     RemoveOperator,
-    /// Volumes that an ensemble left were deleted.
+    /// Delete the volumes that an ensemble left behind.
     RemoveVolumes,
-    /// A StatefulSet was declared an ensemble.
+    /// Mark a StatefulSet as an ensemble.
     ShowEnsemble,
-    /// It was declared none.
+    /// Mark a StatefulSet as not being an ensemble.
     HideEnsemble,
-    /// A finding was accepted until a day.
+    /// Accept a finding until a given date.
     AcceptFinding,
-    /// It counts again.
+    /// Withdraw the acceptance of a finding.
     ReopenFinding,
-    /// A znode was to be created.
     CreateZnode,
-    /// Its data was to be changed.
+    /// Change a znode's data.
     WriteZnode,
-    /// It was to be deleted, with what is below it or alone.
+    /// Delete a znode or a subtree.
     DeleteZnode,
-    /// Its ACL was to be changed.
     SetZnodeAcl,
-    /// Its quota was to be changed.
     SetZnodeQuota,
-    /// It was to be copied, with what is below it.
+    /// Copy a subtree.
     CopyZnode,
-    /// It was to get another path, with what is below it.
+    /// Move a subtree.
     MoveZnode,
-    /// Znodes that were taken along were to be created.
+    /// Create znodes from an export.
     ImportZnodes,
-    /// One of these was to be undone.
     UndoZnodeChange,
-    /// A backup was asked for.
     BackUp,
-    /// One was to be restored.
     RestoreBackup,
-    /// A member was asked for its own snapshot.
+    /// Request a member's native snapshot.
     TakeSnapshot,
-    /// Somebody took an alert on.
     AcknowledgeAlert,
-    /// Alerts were muted.
     MuteAlerts,
-    /// That was ended early.
+    /// End a mute early.
     UnmuteAlerts,
-    /// A rule of alerts got another limit or duration.
+    /// Override an alert rule's limit or duration.
     SetThreshold,
-    /// It lost them again.
     RemoveThreshold,
-    /// A test message was sent.
+    /// Send a test notification.
     TestReceiver,
-    /// A link to a status page was made.
+    /// Create a link to a status page.
     CreateStatusLink,
-    /// It was revoked.
     RevokeStatusLink,
     /// Stands for a stored action that this version doesn't know. It is never written, and not in [`Self::ALL`].
     Unreadable,
 }
 
 impl AuditAction {
-    /// All of them.
+    /// All actions that can be recorded.
     pub const ALL: [AuditAction; 64] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
@@ -212,7 +184,7 @@ impl AuditAction {
         AuditAction::RevokeStatusLink,
     ];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             AuditAction::SignIn => "sign_in",
@@ -283,31 +255,28 @@ impl AuditAction {
         }
     }
 
-    /// The action with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|a| a.key() == key)
     }
 }
 
-/// How it ended.
+/// The outcome of an audited action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AuditResult {
-    /// Begun; no outcome has been recorded yet.
+    /// No outcome has been recorded yet.
     Started,
-    /// Done.
     Done,
     /// Refused by a rule or a guard: nothing was changed.
     Refused,
-    /// Tried, and failed.
+    /// Attempted without success.
     Failed,
 }
 
 impl AuditResult {
-    /// All of them.
     pub const ALL: [AuditResult; 4] = [AuditResult::Started, AuditResult::Done, AuditResult::Refused, AuditResult::Failed];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             AuditResult::Started => "started",
@@ -317,42 +286,38 @@ impl AuditResult {
         }
     }
 
-    /// The result with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|r| r.key() == key)
     }
 }
 
-/// One event. An action and its outcome are two rows of the ledger; the page shows them as one.
+/// An audit event. An action and its outcome are stored as two rows but shown as one event.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AuditEvent {
-    /// Its number in the chain.
+    /// The position in the chain.
     pub number: i64,
     /// When the intent was recorded.
     pub at: Timestamp,
     /// When the outcome was recorded.
     pub ended_at: Option<Timestamp>,
-    /// Who, by name; what was typed where nobody was signed in.
+    /// The user's name, or the name that was entered if no user was signed in.
     pub actor: String,
-    /// What.
     pub action: AuditAction,
-    /// On which ensemble.
     pub ensemble: Option<EnsembleName>,
-    /// How it ended.
     pub result: AuditResult,
-    /// Why, in the person's words.
+    /// The reason that the user gave.
     pub reason: Option<String>,
-    /// Why it was refused or failed: a kind, not a sentence.
+    /// The error code, if the action was refused or failed.
     pub refusal: Option<String>,
     /// The client's address.
     pub origin: String,
-    /// The request, as in the log.
+    /// The request ID, as it appears in the log.
     pub request_id: String,
-    /// The operation that followed.
+    /// The operation that the action started.
     pub operation: Option<OperationId>,
-    /// State before, as JSON; never secrets.
+    /// The previous state as JSON. Never contains secrets.
     pub before: Option<String>,
-    /// State wanted or reached, as JSON; never secrets.
+    /// The requested or resulting state as JSON. Never contains secrets.
     pub after: Option<String>,
     /// SHA-256 of this row, chained to the row before, as hex.
     pub hash: String,
@@ -360,68 +325,63 @@ pub struct AuditEvent {
     pub token: Option<String>,
 }
 
-/// What the URL asks for.
+/// The URL parameters of the audit page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AuditQuery {
-    /// Part of a person's name; empty for all.
+    /// Part of a user's name; empty for all.
     pub actor: String,
     /// `cluster/namespace/name` or a part of it; empty for all.
     pub ensemble: String,
-    /// An action's word; empty for all.
+    /// The key of an action; empty for all.
     pub action: String,
-    /// A result's word; empty for all.
+    /// The key of a result; empty for all.
     pub result: String,
     /// Not before, RFC 3339 or a date; empty for no bound.
     pub since: String,
     /// Not after, RFC 3339 or a date; empty for no bound.
     pub until: String,
-    /// Only rows with a smaller number: the next page.
+    /// The pagination cursor: only rows with a smaller number are returned.
     pub before: String,
-    /// The number of the opened row.
+    /// The number of the expanded row.
     pub open: String,
-    /// [`CHAIN`] to have the chain checked; empty otherwise.
+    /// [`VERIFY_CHAIN`] to verify the hash chain; empty otherwise.
     pub check: String,
 }
 
-/// The word in an address that has the chain checked.
+/// The value of the `check` parameter that requests verification of the hash chain.
 pub const CHAIN: &str = "chain";
 
-/// What checking the chain from its first record to its last found.
+/// The result of verifying the entire hash chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Chain {
-    /// Every record is there, in order and unchanged.
-    Whole {
-        /// So many.
-        records: i64,
-        /// The hash of the last one.
-        last_hash: String,
-    },
-    /// The first record that is missing or altered.
+    /// All records are present, in order and unmodified.
+    Whole { records: i64, last_hash: String },
+    /// A record is missing or modified.
     Broken {
-        /// Its number.
+        /// The number of the first such record.
         number: i64,
     },
-    /// There are more than can be read in the time that a page has.
+    /// The chain is too long to verify within a page request.
     TooLong,
 }
 
-/// One page of the audit, newest first.
+/// One page of the audit log, newest first.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AuditPage {
     /// At most 50.
     pub events: Vec<AuditEvent>,
-    /// The number to ask below for the next page.
+    /// The `before` cursor for the next page.
     pub next_before: Option<i64>,
-    /// Events that match.
+    /// Number of matching events.
     pub matched: u32,
-    /// A field of the query that means nothing, if any.
+    /// The query parameter that is invalid, if any.
     pub fault: Option<String>,
-    /// What checking the chain found, where that was asked for.
+    /// The result of verification, if requested.
     pub chain: Option<Chain>,
-    /// Whether whoever looks may have it checked: those who read all of it.
+    /// Whether the viewer can verify the chain, which requires access to the entire log.
     pub can_check: bool,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

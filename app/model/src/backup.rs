@@ -1,4 +1,4 @@
-//! Copies of an ensemble's znodes that Menagerie keeps in a folder or a bucket, and their restores.
+//! Backups of an ensemble's znodes, stored in a folder or a bucket, and their restores.
 
 pub mod page;
 
@@ -6,33 +6,31 @@ use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 
-/// One of them.
+/// The metadata of one backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Backup {
-    /// When it was begun, to the second. No other of the same ensemble was.
+    /// The start time, to the second. Unique per ensemble.
     pub at: Timestamp,
-    /// How far it came.
     pub state: BackupState,
-    /// Znodes in it.
     pub znodes: u64,
-    /// Its size as a file.
+    /// The file size.
     pub bytes: u64,
-    /// Znodes whose ACL kept them back, each with everything below it.
+    /// Number of subtrees skipped because an ACL denied access.
     pub denied: u64,
-    /// Znodes whose ACL has digests that were hidden. They can be restored only with a substitute ACL.
+    /// Number of znodes whose ACL has hidden digests. They can only be restored with a substitute ACL.
     pub hidden_digests: u64,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
-    /// Whether it failed at a configured limit of size or time.
+    /// Whether the backup failed because it exceeded the configured size or time limit.
     #[serde(skip)]
     pub is_over_limit: bool,
-    /// The UID of its ensemble; earlier releases recorded none.
+    /// `None` for backups created by older releases.
     #[serde(skip)]
     pub ensemble_uid: Option<String>,
 }
 
 impl Backup {
-    /// A backup that has just begun.
+    /// Creates the record of a backup that has just started.
     pub const fn begun(at: Timestamp) -> Self {
         Self {
             at,
@@ -47,7 +45,7 @@ impl Backup {
         }
     }
 
-    /// Whether it is done, and no ACL kept anything back.
+    /// Returns whether the backup finished with no denied subtrees and no hidden digests.
     pub fn is_complete(&self) -> bool {
         self.state == BackupState::Done && self.denied == 0 && self.hidden_digests == 0
     }
@@ -61,31 +59,30 @@ impl Backup {
         done.find(|earlier| earlier.znodes >= 2 * newest.znodes.max(1))
     }
 
-    /// The name of its file: no colon, which other systems do not take.
+    /// Returns the backup's file name. It contains no colons, which some systems reject.
     pub fn file(at: Timestamp) -> String {
         at.rfc3339().replace([':', '-'], "") + ".jsonl.gz"
     }
 }
 
-/// How far a backup or a restore came.
+/// The state of a backup or a restore.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BackupState {
-    /// It is being made.
     Running,
-    /// Its file is there, or its znodes are written.
+    /// The file is stored, or the znodes are restored.
     Done,
-    /// There is none, and why.
-    Failed { why: String },
+    Failed {
+        why: String,
+    },
 }
 
 impl BackupState {
-    /// Why it failed, if it did.
     pub fn why(&self) -> Option<&str> {
         if let BackupState::Failed { why } = self { Some(why) } else { None }
     }
 
-    /// The word in answers.
+    /// Returns the key used in API responses.
     pub const fn key(&self) -> &'static str {
         match self {
             BackupState::Running => "running",
@@ -95,50 +92,49 @@ impl BackupState {
     }
 }
 
-/// What an ensemble's page says of them.
+/// The backup summary on an ensemble's page.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Backups {
-    /// The newest one that is done.
+    /// The newest successful backup.
     pub last: Option<Backup>,
-    /// A newer one that failed.
+    /// A failed backup that is newer than `last`.
     pub failed: Option<Backup>,
-    /// Whether whoever looks may have the file.
+    /// Whether the viewer can download the file.
     pub can_download: bool,
 }
 
-/// A backup that is written into an empty ensemble, which is then compared with it.
+/// A restore of a backup into an empty ensemble, which is then verified against the backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Restore {
-    /// Its number in the audit.
+    /// The number of the audit event.
     pub number: i64,
-    /// Which backup.
+    /// The start time that identifies the backup.
     pub backup_at: Timestamp,
-    /// Where to.
+    /// The target ensemble.
     pub into: EnsembleName,
-    /// Who asked for it.
+    /// The user who requested the restore.
     pub actor: String,
-    /// When it last moved, or ended.
+    /// Time of the last progress or of completion.
     pub at: Timestamp,
-    /// How far it came.
     pub state: BackupState,
-    /// Znodes that were created.
+    /// Number of znodes created.
     pub written: u64,
-    /// Znodes that were read back with the data of the backup.
+    /// Number of znodes whose data matched the backup when read back.
     pub same: u64,
-    /// Those that were missing then, or held other data.
+    /// Number of znodes that were missing or had other data when read back.
     pub different: u64,
     pub gaps: RestoreGaps,
     /// Whether the backup holds BookKeeper's metadata. Bookies delete the ledgers that it doesn't list.
     pub has_ledgers: bool,
-    /// The UID of its target, once it has begun to write. Earlier releases recorded none.
+    /// Set once writing has started. `None` for restores by older releases.
     #[serde(skip)]
     pub target_uid: Option<String>,
 }
 
-/// How a restored ensemble differs from the original, beside the data of its znodes.
+/// The differences between a restored ensemble and the original, apart from znode data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestoreGaps {
-    /// Branches that the backup lacks.
+    /// Number of subtrees missing from the backup.
     pub denied: u64,
     /// Znodes that got a substitute ACL.
     pub substituted: u64,
@@ -146,18 +142,18 @@ pub struct RestoreGaps {
     pub has_counters: bool,
     /// Parents whose counters could not be advanced.
     pub counters_behind: u64,
-    /// The first of them.
+    /// The paths of the first few such parents.
     pub parents_behind: Vec<ZnodePath>,
 }
 
 impl Restore {
-    /// Whether the ensemble is known to hold all that the original held, so that clients can switch to it.
+    /// Returns whether the target is known to contain everything that the original did, so that clients can switch to it.
     pub fn is_identical(&self) -> bool {
         self.state == BackupState::Done && self.different == 0 && self.gaps == RestoreGaps { has_counters: true, ..RestoreGaps::default() }
     }
 }
 
-/// A restore as it is asked for.
+/// The form that requests a restore.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct RestoreForm {
@@ -167,39 +163,38 @@ pub struct RestoreForm {
     pub into: String,
     /// ACL entries that replace hidden digests.
     pub acl: String,
-    /// Why.
     pub reason: String,
 }
 
-/// Why there is no backup, restore or snapshot.
+/// The reason that a backup, restore or snapshot isn't possible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BackupObstacle {
     /// No folder or bucket is configured for this ensemble.
     Off,
-    /// One is under way.
+    /// Another one is in progress.
     Running,
-    /// None of that time is kept.
+    /// No backup with that time exists.
     NoBackup,
-    /// The folder or the bucket does not give its file.
+    /// The file can't be read from the folder or bucket.
     Unreadable,
-    /// The ensemble to restore into is not known, or does not answer.
+    /// The target ensemble is unknown or unreachable.
     NoTarget,
-    /// It requires sign-in, and accepts no stored credential.
+    /// The ensemble requires authentication and accepts none of the stored credentials.
     NeedsCredential,
-    /// It has znodes.
+    /// The target ensemble already has znodes.
     NotEmpty,
     /// The backup has hidden digests, and no substitute ACL was given.
     NeedsAcl,
-    /// No backup was named, and the newest is empty unlike an earlier one.
+    /// No backup was specified, and the newest is empty although an earlier one isn't.
     NewestIsEmpty,
-    /// No member of 3.9.4 or newer answers at its AdminServer.
+    /// No member runs 3.9.4 or newer with a reachable AdminServer.
     NoSnapshots,
-    /// The servers have the command turned off.
+    /// The snapshot command is disabled on the servers.
     SnapshotsOff,
-    /// The root's ACL admits no credential.
+    /// The root's ACL allows none of the credentials.
     SnapshotDenied,
-    /// The server wrote one a moment ago.
+    /// The server wrote a snapshot too recently.
     SnapshotTooSoon,
 }
 

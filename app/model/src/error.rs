@@ -1,4 +1,4 @@
-//! Why something could not be done, as kinds that a person can act on. Causes stay in the log under the request id.
+//! Errors that a user can act on. The underlying causes are only logged, under the request ID.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,134 +12,204 @@ use crate::{
     znode::{PathFault, ZnodePath, change::ZnodeObstacle},
 };
 
-/// An error for a person. The words stand in the catalogue. What only a confirmed plan is refused for leads back to its page by an address
-/// (`routes::Returned`): no browser reads those kinds as data, so none loads how.
+/// A user-facing error. The messages are in the catalogue.
+///
+/// Errors that only occur when a plan is confirmed reach its page through the URL. The browser never deserialises those variants, so the
+/// wasm build omits the code for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[error("{self:?}")]
 pub enum AppError {
-    /// Nobody is signed in.
+    /// No user is signed in.
     SignedOut,
-    /// Name and password do not match; tries left before a wait.
-    SignInRefused { tries_left: u8 },
-    /// Too many tries; seconds to wait.
-    SignInSlowed { wait_s: u32 },
-    /// The browser would not keep the session: it came over plain HTTP, and the cookie is for HTTPS.
+    /// Wrong name or password. Throttling starts after `tries_left` more attempts.
+    SignInRefused {
+        tries_left: u8,
+    },
+    /// Too many sign-in attempts.
+    SignInSlowed {
+        wait_s: u32,
+    },
+    /// The request used plain HTTP, so the browser would drop the HTTPS-only session cookie.
     SignInInsecure,
-    /// The company's sign-in does not answer, or not as it should.
+    /// The identity provider is unreachable or sent an invalid response.
     CompanyFails,
-    /// It refuses, in its own words.
-    CompanyRefused { said: String },
-    /// The way there did not begin in this browser, or too long ago.
+    /// The identity provider refused the sign-in with this message.
+    CompanyRefused {
+        said: String,
+    },
+    /// The sign-in started too long ago or in another browser.
     SignInForgotten,
-    /// The account may not sign in.
     AccountDisabled,
-    /// Nobody can sign in before the first administrator is made.
+    /// The first administrator must be created before anyone can sign in.
     NobodyYet,
-    /// The token is unknown, has ended or was revoked.
+    /// The token is unknown, expired or revoked.
     TokenRefused,
-    /// The panel has just started and does not know yet who may use it.
+    /// This replica has just started and hasn't loaded the accounts yet.
     Starting,
     /// There is no such account.
     NoAccount,
     /// There is no such API token, role binding or web session.
     NoSuchGrant,
-    /// It would leave nobody who may do everything.
+    /// The change would remove the last global administrator.
     LastAdmin,
-    /// The own password did not match.
+    /// The user's current password didn't match.
     WrongPassword,
-    /// The viewer's role does not allow it.
-    Forbidden { verb: Verb },
+    /// The viewer's roles don't grant `verb`.
+    Forbidden {
+        verb: Verb,
+    },
     /// There is no such ensemble (any more).
-    NoEnsemble { name: EnsembleName },
+    NoEnsemble {
+        name: EnsembleName,
+    },
     /// There is no such operation.
-    NoOperation { id: String },
+    NoOperation {
+        id: String,
+    },
     /// There is no Kubernetes cluster of that name.
-    NoCluster { cluster: String },
-    /// There is no such package of OpenSaola.
-    NoPackage { package: String },
+    NoCluster {
+        cluster: String,
+    },
+    /// There is no such OpenSaola package.
+    NoPackage {
+        package: String,
+    },
     /// There is no such MiddlewareOperator.
-    NoOperator { operator: String },
+    NoOperator {
+        operator: String,
+    },
     /// There is no such page.
     NoPage,
     /// There is no such znode.
-    NoZnode { path: ZnodePath },
-    /// There is no such object, or it is none of the ensemble's.
-    NoObject { object: String },
-    /// Kubernetes does not let the panel read it.
-    PanelForbidden { permission: Permission },
+    NoZnode {
+        path: ZnodePath,
+    },
+    /// The object doesn't exist or doesn't belong to the ensemble.
+    NoObject {
+        object: String,
+    },
+    /// Menagerie lacks a Kubernetes read permission.
+    PanelForbidden {
+        permission: Permission,
+    },
     /// The path is malformed.
-    BadPath { path: String, fault: PathFault },
-    /// The ensemble's ACL refuses it.
-    ZnodeDenied { path: ZnodePath },
-    /// A znode cannot be changed so.
-    ZnodeBlocked { path: ZnodePath, obstacle: ZnodeObstacle },
-    /// There can be no backup, restore or snapshot now.
-    BackupBlocked { obstacle: BackupObstacle },
-    /// A field is wrong.
-    Invalid { field: Field, fault: FieldFault },
-    /// Something changed since the plan that was confirmed.
+    BadPath {
+        path: String,
+        fault: PathFault,
+    },
+    /// The znode's ACL denies access.
+    ZnodeDenied {
+        path: ZnodePath,
+    },
+    /// A precondition of the znode change failed.
+    ZnodeBlocked {
+        path: ZnodePath,
+        obstacle: ZnodeObstacle,
+    },
+    /// A backup, restore or snapshot isn't currently possible.
+    BackupBlocked {
+        obstacle: BackupObstacle,
+    },
+    /// A form field is invalid.
+    Invalid {
+        field: Field,
+        fault: FieldFault,
+    },
+    /// The confirmed plan no longer matches the current state.
     PlanOutdated,
-    /// An operation holds the ensemble.
-    Busy { operation: OperationId },
-    /// A guard blocks.
+    /// Another operation is in progress on the ensemble.
+    Busy {
+        operation: OperationId,
+    },
+    /// A guard blocks the plan.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
-    Blocked { fact: Box<GuardFact> },
-    /// A package cannot be published as it is.
+    Blocked {
+        fact: Box<GuardFact>,
+    },
+    /// The package failed validation and can't be published.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
-    PackageFaults { faults: Vec<PackageFault> },
-    /// A package cannot be changed so.
+    PackageFaults {
+        faults: Vec<PackageFault>,
+    },
+    /// A precondition of the package change failed.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
-    PackageBlocked { obstacle: PackageObstacle },
-    /// A MiddlewareOperator cannot be changed so.
+    PackageBlocked {
+        obstacle: PackageObstacle,
+    },
+    /// A precondition of the `MiddlewareOperator` change failed.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
-    OperatorBlocked { obstacle: OperatorObstacle },
-    /// OpenSaola did not do what it was asked for, in its own words.
-    PlatformRefused { said: String },
-    /// Kubernetes refused, in its own words.
-    KubernetesRefused { said: String },
-    /// The operation is not in a state in which that can be asked.
+    OperatorBlocked {
+        obstacle: OperatorObstacle,
+    },
+    /// OpenSaola failed the request with this message.
+    PlatformRefused {
+        said: String,
+    },
+    /// Kubernetes refused the request with this message.
+    KubernetesRefused {
+        said: String,
+    },
+    /// The operation's current state doesn't allow the request.
     NotNow,
-    /// Postgres does not answer: reads go on, nothing can be recorded.
+    /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
-    /// The cluster's API server does not answer.
-    ClusterSilent { cluster: String },
-    /// No member of the ensemble answers.
-    EnsembleSilent { name: EnsembleName },
-    /// The ensemble takes no session from whoever the credentials say.
-    EnsembleRefuses { name: EnsembleName },
-    /// There is no way into the ensemble by TLS.
-    EnsembleTls { name: EnsembleName, fault: TlsFault },
-    /// The panel itself does not answer; only a browser can say that.
+    /// The cluster's API server doesn't respond.
+    ClusterSilent {
+        cluster: String,
+    },
+    /// No member of the ensemble responds.
+    EnsembleSilent {
+        name: EnsembleName,
+    },
+    /// The ensemble refuses a session with the given credentials.
+    EnsembleRefuses {
+        name: EnsembleName,
+    },
+    /// No TLS connection to the ensemble can be established.
+    EnsembleTls {
+        name: EnsembleName,
+        fault: TlsFault,
+    },
+    /// Menagerie itself doesn't respond. Only raised in the browser.
     Unreachable,
-    /// A parameter or a field of a request to the REST interface means nothing.
-    BadParameter { name: String, why: String },
-    /// A cursor that no list of this panel gave.
+    /// A parameter or field of a REST request is invalid.
+    BadParameter {
+        name: String,
+        why: String,
+    },
+    /// The cursor wasn't issued by Menagerie.
     BadCursor,
     /// The Idempotency-Key was used before for another request.
     KeyReused,
-    /// What was to be replaced has changed: If-Match no longer matches.
+    /// The resource has changed, so `If-Match` no longer matches.
     Changed,
-    /// Requests come faster than is allowed; seconds to wait.
-    TooFast { wait_s: u32 },
-    /// One account holds all the event streams that it may.
-    TooManyStreams { most: u32 },
-    /// There is no such method here.
+    /// The caller exceeded the request rate limit.
+    TooFast {
+        wait_s: u32,
+    },
+    /// The account has reached its limit of event streams.
+    TooManyStreams {
+        most: u32,
+    },
+    /// The HTTP method isn't allowed for this URL.
     NoMethod,
-    /// The body is of another type than JSON.
+    /// The content type must be JSON.
     NoJson,
-    /// The body is of another type than bytes.
+    /// The content type must be binary.
     NoArchive,
-    /// The body is longer than is read.
+    /// The body exceeds the size limit.
     TooLarge,
-    /// A request that no form of this panel makes.
+    /// A request that none of Menagerie's forms would send.
     BadRequest,
-    /// Ours to mend; the request id leads to the log.
-    Internal { request_id: String },
+    /// A bug in Menagerie. The log has the details under the request ID.
+    Internal {
+        request_id: String,
+    },
 }
 
 impl AppError {
-    /// The words of all kinds.
+    /// The keys of all variants, except five that only occur when a browser signs in.
     pub const KINDS: [&'static str; 52] = [
         "signed_out",
         "sign_in_refused",
@@ -195,7 +265,7 @@ impl AppError {
         "internal",
     ];
 
-    /// The one table kind → HTTP status.
+    /// Returns the HTTP status. This is the only mapping from errors to statuses.
     pub const fn status(&self) -> u16 {
         match self {
             AppError::SignedOut | AppError::SignInRefused { .. } | AppError::CompanyRefused { .. } | AppError::TokenRefused => 401,
@@ -252,7 +322,7 @@ impl AppError {
         }
     }
 
-    /// The stable word of the kind, for URLs, audit rows and logs.
+    /// Returns the stable key used in URLs, audit rows and logs.
     pub const fn key(&self) -> &'static str {
         match self {
             AppError::SignedOut => "signed_out",

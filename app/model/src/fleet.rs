@@ -1,4 +1,4 @@
-//! The fleet page: one row per ensemble, counted by health, filtered, sorted and paged on the server by what the URL says.
+//! The fleet page: one row per ensemble, with counts by health. The server filters, sorts and paginates according to the URL.
 
 pub mod findings;
 pub mod object_deed;
@@ -16,19 +16,19 @@ use crate::{
 /// Rows on one page.
 pub const PAGE_ROWS: u32 = 100;
 
-/// What the URL asks for. Every field has a meaning when absent, so any combination is a valid bookmark.
+/// The URL parameters of the fleet page. Every field is optional, so any combination is a valid bookmark.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct FleetQuery {
     /// Part of a name, namespace, pod or node.
     pub q: String,
-    /// One health's word; empty for all.
+    /// The key of a health level; empty for all.
     pub health: String,
     /// One cluster's name; empty for all.
     pub cluster: String,
     /// One namespace; empty for all.
     pub namespace: String,
-    /// One driver's word; empty for all.
+    /// The key of a driver; empty for all.
     pub driver: String,
     /// One version; empty for all.
     pub version: String,
@@ -36,7 +36,7 @@ pub struct FleetQuery {
     pub size: String,
     /// `running` for ensembles with a running operation; empty for all.
     pub operation: String,
-    /// A column's word (see [`Sort`]); empty for health.
+    /// The key of a [`Sort`] column; empty for health.
     pub sort: String,
     /// `asc` or `desc`; empty for the column's natural order.
     pub dir: String,
@@ -53,13 +53,11 @@ pub enum Sort {
     Health,
     /// By namespace and name.
     Name,
-    /// Fewest losses first.
+    /// Lowest fault tolerance first.
     Survives,
     /// Largest lag first.
     Lag,
-    /// By cluster.
     Cluster,
-    /// By version.
     Version,
     /// Most znodes first.
     Znodes,
@@ -74,7 +72,7 @@ impl Sort {
     pub const ALL: [Sort; 9] =
         [Sort::Health, Sort::Name, Sort::Survives, Sort::Lag, Sort::Cluster, Sort::Version, Sort::Znodes, Sort::Clients, Sort::Since];
 
-    /// The word in URLs.
+    /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             Sort::Health => "health",
@@ -89,12 +87,12 @@ impl Sort {
         }
     }
 
-    /// The column with that word; health for any other word.
+    /// Returns the column with this key, or `Health` for an unknown key.
     pub fn from_key(key: &str) -> Self {
         Self::ALL.into_iter().find(|s| s.key() == key).unwrap_or_default()
     }
 
-    /// Whether the column's natural order is the largest value first. Health is worst first, which is its ascending order.
+    /// Returns whether the column sorts in descending order by default. For health, worst first is ascending.
     pub const fn descends(self) -> bool {
         matches!(self, Sort::Lag | Sort::Znodes | Sort::Clients | Sort::Since | Sort::Version)
     }
@@ -103,41 +101,37 @@ impl Sort {
 /// One ensemble in the table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FleetRow {
-    /// Its name, the key of the row.
+    /// Also the key of the row.
     pub name: EnsembleName,
-    /// The one word.
     pub health: Health,
-    /// Since when.
+    /// When `health` last changed.
     pub since: Timestamp,
-    /// What is done to it on purpose, where that is why it does not serve as it should.
+    /// The intended change that explains the reduced health, if any.
     pub underway: Option<Underway>,
-    /// The strip.
     pub strip: Strip,
-    /// Losses it survives; `None` when it has no quorum or nobody knows.
+    /// How many more voters can fail. `None` without a quorum or if unknown.
     pub survives: Option<u16>,
     /// Largest lag among the voters.
     pub lag: Option<u32>,
-    /// How it is run.
     pub driver: DriverKind,
     /// ZooKeeper's version.
     pub version: Option<String>,
-    /// Znodes.
     pub znodes: Option<u64>,
-    /// Clients.
     pub clients: Option<u32>,
-    /// Why it needs attention or is stopped, in each language. The server words it, which spares a browser the sentences of all findings.
+    /// The reason that the ensemble needs attention or is stopped, in each language. Rendered on the server, so that the browser needn't
+    /// load the messages of all findings.
     pub why: [String; 2],
     /// The running operation.
     pub operation: Option<OperationRow>,
 }
 
 impl FleetRow {
-    /// Whether a person should look.
+    /// Returns whether the ensemble is unhealthy for a reason other than maintenance.
     pub const fn needs_attention(&self) -> bool {
         self.health.needs_attention() && self.underway.is_none()
     }
 
-    /// The same ensemble once nothing has been heard of it since then.
+    /// Marks the row as unknown, because no update has arrived since `since`.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         Self {
             health: Health::Unknown,
@@ -153,47 +147,44 @@ impl FleetRow {
     }
 }
 
-/// How a configured cluster answers.
+/// The connection state of a configured cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterState {
-    /// Its name.
     pub name: String,
-    /// Ensembles found in it.
+    /// Number of ensembles found.
     pub ensembles: u32,
-    /// Since when its API does not answer; `None` when it does.
+    /// When the API server became unreachable. `None` while it responds.
     pub silent_since: Option<Timestamp>,
-    /// What keeps the panel out, where that is known.
+    /// The reason that Menagerie can't access the cluster, if known.
     pub no_access: Option<NoAccess>,
-    /// Whether its first full state has been read.
+    /// Whether the initial listing is complete.
     pub ready: bool,
-    /// What would have to be read there and may not be.
+    /// The read permissions that Menagerie needs but lacks in this cluster.
     pub forbidden: Vec<Permission>,
 }
 
-/// Ensembles by health, of everything the viewer may see, before any filter.
+/// Counts of all ensembles that the viewer can see, before filtering.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
-    /// All.
     pub all: u32,
-    /// One count for each health, in the order of [`Health::ALL`]. Those that do not serve as they should because of what is done on purpose are in none.
+    /// One count per health level, in the order of [`Health::ALL`]. Excludes ensembles in maintenance.
     pub by_health: [u32; 6],
-    /// With a running operation, or with anything else that is done on purpose.
+    /// Ensembles with a running operation or other maintenance.
     pub changing: u32,
 }
 
 impl Tally {
-    /// The same ensembles once nothing is known of their health any more.
+    /// Counts every ensemble as unknown.
     pub fn unknown(self) -> Self {
         let by_health = Health::ALL.map(|health| if health == Health::Unknown { self.all } else { 0 });
         Self { by_health, ..self }
     }
 
-    /// Those that do not serve as they should because of what is done on purpose.
+    /// Returns the number of ensembles whose reduced health is due to maintenance.
     pub fn underway(&self) -> u32 {
         self.all.saturating_sub(self.by_health.iter().sum())
     }
 
-    /// The count of one health.
     pub fn of(&self, health: Health) -> u32 {
         Health::ALL.iter().position(|h| *h == health).map_or(0, |i| self.by_health[i])
     }
@@ -204,18 +195,15 @@ impl Tally {
 pub struct Choice {
     /// The value in the URL.
     pub value: String,
-    /// Ensembles with it.
     pub count: u32,
 }
 
 /// Filter values with their counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Facets {
-    /// Namespaces.
     pub namespaces: Vec<Choice>,
-    /// Drivers' words.
+    /// Driver keys.
     pub drivers: Vec<Choice>,
-    /// Versions.
     pub versions: Vec<Choice>,
     /// Numbers of voters.
     pub sizes: Vec<Choice>,
@@ -224,11 +212,9 @@ pub struct Facets {
 /// One page of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FleetPage {
-    /// The counts of the tiles.
+    /// The counts shown on the tiles.
     pub tally: Tally,
-    /// The clusters.
     pub clusters: Vec<ClusterState>,
-    /// What can be filtered by.
     pub facets: Facets,
     /// The rows of this page, at most [`PAGE_ROWS`].
     pub rows: Vec<FleetRow>,
@@ -236,14 +222,14 @@ pub struct FleetPage {
     pub matched: u32,
     /// This page, from 1.
     pub page: u32,
-    /// A name close to what was searched, when nothing matched.
+    /// A name similar to the search text, if nothing matched.
     pub nearest: Option<EnsembleName>,
-    /// Whether operations could not be read (Postgres away): the Operation column is then unknown.
+    /// Whether operations couldn't be read because Postgres is unavailable. The Operation column is then unknown.
     pub operations_unknown: bool,
-    /// Whether whoever looks has any role; without one the fleet is empty for them.
+    /// Whether the viewer has any role. Without one, the fleet appears empty.
     pub has_role: bool,
-    /// Whether they may create ensembles anywhere.
+    /// Whether the viewer can create ensembles in any scope.
     pub can_create: bool,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -1,7 +1,8 @@
-//! Which language a person reads: as they chose, else as their browser wishes, else English. A page has one language from its first byte on;
-//! choosing another loads it anew.
+//! Selects the UI language: the user's choice, then the browser's preference, then English.
+//!
+//! A page has one language from its first byte, so switching reloads it.
 
-/// The cookie that remembers a choice.
+/// The cookie that stores the user's choice.
 pub const COOKIE: &str = "language";
 
 /// A language of the catalogue.
@@ -13,10 +14,9 @@ pub enum Language {
 }
 
 impl Language {
-    /// All of them.
     pub const ALL: [Language; 2] = [Language::English, Language::Chinese];
 
-    /// Its tag (BCP 47), for `<html lang>` and the cookie.
+    /// Returns the BCP 47 tag, for `<html lang>` and the cookie.
     pub const fn tag(self) -> &'static str {
         match self {
             Language::English => "en",
@@ -24,7 +24,7 @@ impl Language {
         }
     }
 
-    /// Its name, in itself.
+    /// Returns the language's native name.
     pub const fn name(self) -> &'static str {
         match self {
             Language::English => "English",
@@ -32,7 +32,7 @@ impl Language {
         }
     }
 
-    /// The part of the page's program that has its words (`words/loaded.rs`).
+    /// Returns the name of the lazily loaded wasm chunk that contains this language's messages.
     pub const fn part(self) -> &'static str {
         match self {
             Language::English => "english",
@@ -40,17 +40,16 @@ impl Language {
         }
     }
 
-    /// Its own of one for each language, in the order of [`Self::ALL`].
+    /// Returns this language's element of an array in the order of [`Self::ALL`].
     pub const fn own<T>(self, each: &[T; Self::ALL.len()]) -> &T {
         &each[self as usize]
     }
 
-    /// The language with that tag.
     pub fn from_tag(tag: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|language| language.tag() == tag)
     }
 
-    /// What a browser wishes by `Accept-Language`: the best of what there is, English where it wishes none of it.
+    /// Returns the best supported language in an `Accept-Language` header, or English if there is none.
     pub fn wished(accept: &str) -> Self {
         let wish = |part: &str| {
             let (tag, rest) = part.split_once(';').unwrap_or((part, ""));
@@ -59,7 +58,7 @@ impl Language {
             let language = Self::ALL.into_iter().find(|language| language.tag().split('-').next() == Some(primary.as_str()))?;
             Some((weight, language))
         };
-        // Of equal wishes the first counts.
+        // The first of equal weights wins.
         let best = accept.split(',').filter_map(wish).reduce(|best, next| if next.0 > best.0 { next } else { best });
         best.map(|(_, language)| language).unwrap_or_default()
     }

@@ -1,5 +1,7 @@
-//! What the event stream sends: whole rows and whole views, never differences, so that a lost event costs delay and not truth. Each stream has a type
-//! of its own, so that a browser needs to read only what its page shows.
+//! The messages of the event streams.
+//!
+//! They contain complete rows or views, never diffs, so a lost event only causes delay. Each stream has its own type, so the browser only
+//! needs to deserialise what its page shows.
 
 use serde::{Deserialize, Serialize};
 
@@ -14,65 +16,60 @@ use crate::{
 pub struct LiveEvent<P> {
     /// The server's clock.
     pub now: Timestamp,
-    /// What it says.
     pub news: News<P>,
 }
 
-/// What a message says.
+/// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum News<P> {
-    /// What the stream is about, on every connect and whenever it changed.
+    /// The page's data, sent on every connection and on every change.
     Page(Box<P>),
-    /// What surrounds every page, whenever it changed; every stream sends it.
+    /// The data shown around every page. All streams send it when it changes.
     Viewer(Box<Viewer>),
-    /// What the stream was about is gone.
+    /// The stream's subject no longer exists.
     Gone,
-    /// Nothing changed; the stream lives.
+    /// Nothing changed, but the stream is alive.
     Beat,
 }
 
-/// What the stream of a znode's page is about.
+/// An update for a znode page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeNews {
-    /// The ensemble.
     pub status: EnsembleStatus,
     /// The znode on the page.
     pub path: ZnodePath,
-    /// How that is now.
     pub now: ZnodeNow,
-    /// Rows of its tree to which something has happened since the stream began.
+    /// The rows of the tree that have changed since the stream started.
     pub moved: Vec<(ZnodePath, Moved)>,
 }
 
-/// What has happened to a znode.
+/// A change to a znode that is shown in the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Moved {
-    /// Its data was written.
+    /// The data was written.
     Changed,
-    /// It was deleted.
+    /// The znode was deleted.
     Gone,
 }
 
-/// A znode as it was last seen.
+/// The last observed state of a znode.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeNow {
-    /// No member has told yet.
+    /// No member has reported yet.
     #[default]
     Unknown,
-    /// It is there.
     There(Stat),
-    /// It is gone.
     Gone,
 }
 
-/// What the fleet's stream is about.
+/// An update for the fleet page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FleetNews {
-    /// The page as asked for.
+    /// The entire requested page.
     Whole(Box<FleetPage>),
     /// Rows of that page that changed, and the counts.
     Rows { rows: Vec<FleetRow>, tally: Tally, clusters: Vec<ClusterState>, now: Timestamp },

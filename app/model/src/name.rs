@@ -1,4 +1,4 @@
-//! How an ensemble is named, by Kubernetes cluster, namespace and name, and how an operation is. Nothing here knows whether it exists.
+//! Identifiers of ensembles and operations. An identifier doesn't imply that its subject exists.
 
 use std::fmt;
 
@@ -18,19 +18,18 @@ impl fmt::Display for OperationId {
     }
 }
 
-/// An ensemble's full name. Order is by namespace, name, then cluster: the order in which people look for one.
+/// An ensemble's full name. Sorts by namespace, name, then cluster, which is how users look for one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct EnsembleName {
     /// The Kubernetes cluster, as configured.
     pub cluster: ClusterName,
     /// The Kubernetes namespace.
     pub namespace: String,
-    /// The name of the top-most object that a driver knows, here the StatefulSet.
+    /// The name of the topmost object that a driver recognises, such as the StatefulSet.
     pub name: String,
 }
 
 impl EnsembleName {
-    /// A name from its three parts.
     pub fn new(cluster: impl Into<String>, namespace: impl Into<String>, name: impl Into<String>) -> Self {
         Self { cluster: cluster.into(), namespace: namespace.into(), name: name.into() }
     }
@@ -59,18 +58,18 @@ impl fmt::Display for EnsembleName {
     }
 }
 
-/// Why Kubernetes would refuse a name as an RFC 1123 label.
+/// The reason that a name isn't a valid RFC 1123 label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LabelFault {
-    /// Nothing was typed.
     Empty,
-    /// Longer than the limit given.
-    TooLong { limit: u8 },
+    TooLong {
+        limit: u8,
+    },
     /// A character other than a–z, 0–9 and `-`.
     Character(char),
     /// Starts or ends with `-`.
     Edge,
-    /// Starts with a digit where a letter has to be (RFC 1035).
+    /// Starts with a digit, but a letter is required (RFC 1035).
     LetterFirst,
 }
 

@@ -21,95 +21,80 @@ use crate::{
 /// An operation in a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperationRow {
-    /// Its id.
     pub id: OperationId,
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// The deed.
     pub action: ActionKind,
-    /// For scale: from and to.
+    /// The old and the new size, if the action is scaling.
     pub sizes: Option<(u16, u16)>,
-    /// Where it stands.
     pub state: OperationState,
-    /// Steps done.
+    /// Number of completed steps.
     pub done: u16,
-    /// Steps in all.
+    /// Total number of steps.
     pub steps: u16,
-    /// Who asked.
     pub asked_by: String,
-    /// When.
     pub asked_at: Timestamp,
-    /// When it ended.
     pub ended_at: Option<Timestamp>,
 }
 
-/// An operation in full.
+/// An operation with its plan and steps.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Operation {
-    /// The same as in a list.
+    /// The summary shown in lists.
     pub row: OperationRow,
-    /// Why, in the person's words.
+    /// The reason that the user gave.
     pub reason: String,
-    /// The request that asked for it, as in the log and in the audit.
+    /// The ID of the originating request, as it appears in the log and the audit log.
     pub request_id: String,
-    /// What was confirmed.
+    /// The confirmed plan.
     pub plan: Plan,
-    /// Each step with what happened.
     pub steps: Vec<StepRecord>,
-    /// Asked of it, and not yet carried out.
+    /// A control request that hasn't been applied yet.
     pub wish: Option<OperationWish>,
-    /// Why it failed or paused by itself.
+    /// The reason that the operation failed or paused itself.
     pub trouble: Option<Trouble>,
-    /// When an engine began.
+    /// When an engine started the operation.
     pub started_at: Option<Timestamp>,
-    /// The longest gap between two answers that named a leader, in milliseconds; measured by the probes while it ran.
+    /// The longest gap between two probe responses that reported a leader while the operation ran, in milliseconds.
     pub longest_leaderless_ms: Option<u64>,
-    /// Changes of leader while it ran.
+    /// Number of leader changes while the operation ran.
     pub elections: u16,
 }
 
-/// A step and what happened.
+/// A step and its progress.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct StepRecord {
-    /// What it does.
     pub step: Step,
-    /// Where it stands.
     pub state: StepState,
-    /// When it began.
     pub started_at: Option<Timestamp>,
-    /// When it ended.
     pub ended_at: Option<Timestamp>,
-    /// Each condition it waits for, with the newest evidence.
+    /// The conditions that the step waits for, with the latest evidence.
     pub checks: Vec<Check>,
-    /// What was held just before its first pod went: less afterwards is a loss.
+    /// The data level just before the step removed its first pod. A lower level afterwards means data loss.
     #[serde(default)]
     pub held: Option<Held>,
-    /// The unique id of the object that it made, at which the ensemble is shown.
+    /// The UID of the object that the step created, which identifies the ensemble.
     #[serde(default)]
     pub made: Option<String>,
 }
 
-/// How far the data went at a moment.
+/// The level of an ensemble's data at a point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Held {
     /// The last write.
     pub zxid: Zxid,
-    /// Znodes.
     pub znodes: u64,
 }
 
-/// Where a step stands.
+/// The progress of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StepState {
-    /// Not begun.
+    /// Not started.
     Waiting,
-    /// Under way.
     Running,
-    /// Has its evidence.
+    /// Completed, with evidence for its conditions.
     Done,
-    /// Could not be done.
     Failed,
-    /// Was not needed.
+    /// Not needed.
     Skipped,
 }

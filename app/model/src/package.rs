@@ -1,4 +1,4 @@
-//! Packages of ZooKeeper that OpenSaola has in a cluster, who uses them, and what can be done about them.
+//! OpenSaola's ZooKeeper packages in each cluster, their users and the available actions.
 
 mod check;
 mod deed;
@@ -17,7 +17,7 @@ pub use update::PackageUpdate;
 
 use crate::{EnsembleName, action::create::platform::PlatformLack};
 
-/// The packages of every cluster in which anything may be seen.
+/// The packages of every cluster in which the viewer can see anything.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackagesPage {
     /// In the order of the configuration.
@@ -27,69 +27,67 @@ pub struct PackagesPage {
 /// The packages of one cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterPackages {
-    /// The cluster.
     pub cluster: String,
     /// The namespace of the packages' Secrets.
     pub namespace: String,
-    /// Whether the Secrets there may not be read: then a package's state is guessed from its baseline, and why an install failed is not known.
+    /// Whether Menagerie lacks permission to read the Secrets. A package's state is then inferred from its baseline, and install errors are
+    /// unknown.
     pub is_unread: bool,
-    /// Whether whoever looks may change them.
+    /// Whether the viewer can change the packages.
     pub can_manage: bool,
-    /// What lacks first until ensembles can be made of a package; `None` where nothing does.
+    /// The first missing prerequisite for creating ensembles, if any.
     pub lacks: Option<PlatformLack>,
-    /// By name.
+    /// Sorted by name.
     pub packages: Vec<PackageRow>,
-    /// Operators of ZooKeeper that the platform runs, by namespace and name.
+    /// The ZooKeeper operators that the platform runs, sorted by namespace and name.
     pub operators: Vec<OperatorRow>,
-    /// What it was asked to do to ensembles and still remembers, the newest first.
+    /// The actions on ensembles that the platform still retains, newest first.
     pub actions: Vec<ActionRow>,
 }
 
-/// A package.
+/// A package in the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackageRow {
-    /// Its name, which is also its Secret's.
+    /// Also the name of the package's Secret.
     pub name: String,
-    /// Its version.
     pub version: String,
-    /// Whether ensembles are made of it.
     pub state: PackageState,
-    /// Whether the platform tries to install it again at each of its starts: it could not, and the order stands.
+    /// Whether the install failed but is still requested, so that the platform retries it at every start.
     pub is_retried: bool,
-    /// The package that serves now and that such a try takes away first.
+    /// The enabled package, which such a retry would uninstall first.
     pub threatens: Option<String>,
-    /// Where an install of another package took it away: the version of its Secret then, which is the greater the later that was.
+    /// If installing another package replaced this one, the resource version of its Secret at that time. Higher means more recent.
     pub replaced: Option<u64>,
-    /// What the platform complains of, in its own words: why an install or an uninstall failed, and its conditions.
+    /// The platform's own messages: install and uninstall errors, and conditions.
     pub errors: Vec<String>,
-    /// Ensembles that name it, as far as they may be seen.
+    /// The ensembles that use the package and that the viewer can see.
     pub users: Vec<EnsembleName>,
-    /// Those of them that whoever looks may move to the enabled package.
+    /// The subset of `users` that the viewer can move to the enabled package.
     pub movable: Vec<EnsembleName>,
-    /// `namespace/name` of MiddlewareOperators that name it.
+    /// The `namespace/name` of each `MiddlewareOperator` that uses the package.
     pub operators: Vec<String>,
-    /// What can be asked for now, by whoever looks.
+    /// The actions currently available to the viewer.
     pub deeds: Vec<PackageDeed>,
 }
 
-/// Whether ensembles are made of a package.
+/// The installation state of a package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PackageState {
-    /// Its baselines are there: new ensembles are made of it.
+    /// The baselines exist, and new ensembles are created from them.
     Enabled,
-    /// Its baselines are not there. Ensembles that name it go on being changed by it.
+    /// The baselines don't exist. Ensembles that use the package are still updated through it.
     Disabled,
-    /// The platform was asked to install it and has not answered yet.
+    /// An install was requested, and the platform hasn't responded yet.
     Installing,
-    /// The platform could not install it, and took away what served before.
+    /// The install failed after the platform had uninstalled the previous package.
     Failed,
-    /// Ensembles name it and it is not there: they run on, and can be neither changed nor deleted once the platform has been started again.
+    /// Ensembles use the package, but it doesn't exist. They keep running, but can't be changed or deleted once the platform restarts.
     Gone,
 }
 
 impl PackageState {
-    /// The word in REST.
+    /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             PackageState::Enabled => "enabled",

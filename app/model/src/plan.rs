@@ -1,4 +1,4 @@
-//! What an operation would do, before it does anything: guards, steps with the quorum after each, and what will be written.
+//! Plans, which preview an operation: its guards, its steps with the quorum at each, and its writes.
 
 pub mod before;
 pub mod configure;
@@ -44,52 +44,48 @@ pub use trigger::{NoTrigger, PlannedPod, RestartBy, RestartTrigger, is_plain};
 
 use crate::{EnsembleName, Member, Strip, Timestamp, action::ActionKind};
 
-/// A checked intent. The same value is shown, returned, confirmed by its fingerprint and stored with the operation.
+/// A checked intent. The same value is displayed, returned by the API, confirmed by its fingerprint and stored with the operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// What is wanted.
     pub intent: Intent,
-    /// May it be asked for?
     pub verdict: PlanVerdict,
     /// Every guard with its outcome, blocking ones first.
     pub guards: Vec<Guard>,
-    /// The strip now.
+    /// The members before the operation.
     pub now: Strip,
-    /// The strip afterwards.
+    /// The members after the operation.
     pub after: Strip,
     /// The steps, in order.
     pub steps: Vec<PlannedStep>,
-    /// What will be written to Kubernetes and to the ensemble.
+    /// The writes to Kubernetes and to the ensemble.
     pub writes: Vec<Write>,
-    /// The StatefulSet's unique id: an object of the same name made later is another ensemble. Empty for create.
+    /// The StatefulSet's UID. An object recreated with the same name is a different ensemble. Empty for a creation.
     pub uid: String,
-    /// The StatefulSet's resource version that this was planned on; empty for create.
+    /// The StatefulSet's resource version at planning time. Empty for a creation.
     pub seen: String,
-    /// SHA-256 of [`Plan::essence`], as hex: what the person confirms. Filled in by the service.
+    /// The hex SHA-256 of [`Plan::fingerprint_input`], which the user confirms. Set by the service.
     pub fingerprint: String,
-    /// When it was made.
     pub planned_at: Timestamp,
-    /// How it went the last time. Filled in by the service.
+    /// The last successful run of this action. Set by the service.
     #[serde(default)]
     pub last: Option<LastTime>,
 }
 
-/// Whether a plan may be asked for.
+/// Whether a plan may be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlanVerdict {
-    /// Nothing speaks against it.
+    /// All guards passed.
     Allowed,
-    /// Allowed; something should be known first.
+    /// Allowed, with warnings.
     Warned,
-    /// Refused, here and by every other door.
+    /// Refused, whichever interface requests it.
     Blocked,
 }
 
 impl Plan {
-    /// A plan from its parts: guards are put in order of display and the verdict follows from them.
+    /// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
     fn new(situation: &Situation<'_>, intent: Intent, mut guards: Vec<Guard>, rehearsed: rehearsal::Rehearsed) -> Self {
         guards.extend(guards::written_back(situation, intent.action()));
         guards.extend(guards::pods_shared(situation, &rehearsed.steps));
@@ -113,39 +109,40 @@ impl Plan {
         }
     }
 
-    /// What stands in the way of a deed whatever it is about: who would write the values back.
+    /// Returns a blocker if a parent object would revert the action's writes, whatever its parameters.
     pub fn written_back(situation: &Situation<'_>, action: ActionKind) -> Option<GuardFact> {
         guards::written_back(situation, action).map(|guard| guard.fact)
     }
 
-    /// Adds what was learnt after the pure part, for example by a dry run.
+    /// Adds a guard that needed I/O, such as a dry run, and updates the verdict.
     pub fn guard(&mut self, guard: Guard) {
         self.guards.push(guard);
         self.guards.sort_by_key(|guard| guard.outcome);
         self.verdict = verdict(&self.guards);
     }
 
-    /// The first guard that blocks.
+    /// Returns the first blocking guard's fact.
     pub fn obstacle(&self) -> Option<&GuardFact> {
         self.guards.iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| &guard.fact)
     }
 
-    /// Whether this plan said that there is no quorum while the member restarts, so that whoever confirmed it knew.
+    /// Returns whether the plan warned that the quorum is lost while `member` restarts, so that the user has accepted it.
     pub fn stops_for(&self, member: &Member) -> bool {
         let said = self.guards.iter().any(|guard| match &guard.fact {
             GuardFact::QuorumStops { pods } => pods.contains(&member.pod),
             GuardFact::SingleMemberAway => true,
             _ => false,
         });
-        // Plans of an earlier release said of two voters that writes pause for as long as either is away.
+        // For two voters, plans stored by an earlier release warn instead that writes pause while either is down.
         said || self.now.voters.len() == 2
     }
 
-    /// Whether the operation may stop after the step of this index. Not with two voters: both are then needed, so that one crash of either
-    /// stops all writes (zookeeper 3.9: a kill of one of two stopped service within 1.2 s). No plan leads there any more; those that an earlier release
-    /// stored may, and their steps up to the next size are one stretch.
+    /// Returns whether the operation may stop after the step at this index.
+    ///
+    /// It may not stop at two voters, because a crash of either stops all writes (within 1.2 s of a kill on ZooKeeper 3.9). Only plans
+    /// stored by an earlier release pass through two voters. Their steps run uninterrupted up to the next size.
     pub fn may_rest_after(&self, step: usize) -> bool {
-        // Whoever was told to restart the members goes on, whether or not anybody looks.
+        // Once triggered, the owner continues the restart whether or not Menagerie watches it.
         if self.steps.get(step).is_some_and(|planned| matches!(planned.step, Step::TriggerRestart { .. })) {
             return false;
         }
@@ -154,7 +151,7 @@ impl Plan {
     }
 }
 
-/// The verdict that follows from the guards.
+/// Returns the verdict for the worst outcome among the guards.
 pub fn verdict(guards: &[Guard]) -> PlanVerdict {
     match guards.iter().map(|g| g.outcome).min() {
         Some(GuardOutcome::Blocks) => PlanVerdict::Blocked,

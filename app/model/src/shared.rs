@@ -1,4 +1,4 @@
-//! A value that many are told at once: held once, and written as JSON once for all of them.
+//! A value broadcast to many subscribers, which is stored once and serialised to JSON once.
 
 use std::{
     ops::Deref,
@@ -8,24 +8,23 @@ use std::{
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::{RawValue, to_raw_value};
 
-/// The value. A copy costs nothing.
+/// A reference-counted value with cached JSON. Cloning is cheap.
 #[derive(Debug)]
 pub struct Shared<T>(Arc<Held<T>>);
 
 #[derive(Debug)]
 struct Held<T> {
     value: T,
-    /// `None` within where it cannot be written: whoever tries again hears why.
+    /// Holds `None` if serialisation failed. Each later attempt then repeats it to get the error.
     json: OnceLock<Option<Box<RawValue>>>,
 }
 
 impl<T> Shared<T> {
-    /// A value to be told.
     pub fn new(value: T) -> Self {
         Self(Arc::new(Held { value, json: OnceLock::new() }))
     }
 
-    /// Whether it is the very same one, which costs no look at the values.
+    /// Returns whether both point to the same allocation, without comparing the values.
     pub fn is(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }

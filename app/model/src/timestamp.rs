@@ -1,13 +1,13 @@
-//! A moment, in milliseconds since 1970 UTC. Times are given to the rules as parameters; nothing here asks a clock.
+//! Timestamps. The model takes the time as a parameter and never reads a clock.
 
 use serde::{Deserialize, Serialize};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 /// A minute in milliseconds.
 pub const MINUTE: i64 = 60_000;
-/// An hour.
+/// An hour in milliseconds.
 pub const HOUR: i64 = 60 * MINUTE;
-/// A day.
+/// A day in milliseconds.
 pub const DAY: i64 = 24 * HOUR;
 
 /// Milliseconds since 1970-01-01T00:00:00Z.
@@ -16,55 +16,51 @@ pub const DAY: i64 = 24 * HOUR;
 pub struct Timestamp(i64);
 
 impl Timestamp {
-    /// From milliseconds since 1970 UTC.
     pub const fn from_ms(ms: i64) -> Self {
         Self(ms)
     }
 
-    /// Milliseconds since 1970 UTC.
     pub const fn ms(self) -> i64 {
         self.0
     }
 
-    /// Whole seconds from this moment to `now`; zero when this moment lies in the future (two clocks differ).
+    /// Returns the whole seconds until `now`, or zero if clock skew puts this timestamp in the future.
     pub const fn seconds_until(self, now: Timestamp) -> i64 {
         let seconds = (now.0 - self.0) / 1000;
         if seconds < 0 { 0 } else { seconds }
     }
 
-    /// This moment and `ms` milliseconds more.
     pub const fn plus_ms(self, ms: i64) -> Self {
         Self(self.0.saturating_add(ms))
     }
 
-    /// The whole second that this moment lies in.
     pub const fn whole_second(self) -> Self {
         self.floor(1000)
     }
 
-    /// The beginning of its interval, where intervals of so many milliseconds are counted from 1970.
+    /// Rounds down to a multiple of `ms` since the epoch.
     pub const fn floor(self, ms: i64) -> Self {
         Self(self.0 - self.0.rem_euclid(ms))
     }
 
-    /// RFC 3339 in UTC to the second, for `<time datetime>`, logs and the command line.
+    /// Formats as RFC 3339 in UTC to the second, for `<time datetime>`, logs and the command line.
     pub fn rfc3339(self) -> String {
         self.to_datetime().replace_nanosecond(0).ok().and_then(|t| t.format(&Rfc3339).ok()).unwrap_or_default()
     }
 
-    /// `2026-11-23 14:02:17 UTC`, the exact time a person reads on hover.
+    /// Formats as `2026-11-23 14:02:17 UTC`, for tooltips.
     pub fn exact(self) -> String {
         let t = self.to_datetime();
         format!("{} {} UTC", t.date(), self.clock())
     }
 
-    /// `14:02:17`, where order matters and the day is plain.
+    /// Formats as `14:02:17`, for sequences in which the date is obvious.
     pub fn clock(self) -> String {
         let t = self.to_datetime();
         format!("{:02}:{:02}:{:02}", t.hour(), t.minute(), t.second())
     }
 
-    /// The same moment for libraries; a value outside of their range becomes 1970.
+    /// Converts to an `OffsetDateTime`. A value outside its range becomes the epoch.
     pub fn to_datetime(self) -> OffsetDateTime {
         OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0) * 1_000_000).unwrap_or(OffsetDateTime::UNIX_EPOCH)
     }

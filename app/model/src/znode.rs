@@ -1,4 +1,4 @@
-//! Znodes: paths as ZooKeeper's `PathUtils` allows them, the stat structure of the jute file, data and how to show it, ACLs.
+//! Znodes: their paths, stats, ACLs and data views.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,43 +21,41 @@ pub use format::DataFormat;
 pub use pasted::pasted;
 pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathFault, ZnodePath, visible};
 
-/// Children on one page of the tree.
+/// The number of children on one page of the tree.
 pub const CHILDREN_PAGE: u32 = 200;
 
 /// `Stat` of `zookeeper.jute`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stat {
-    /// Transaction that made it.
+    /// The transaction that created the znode.
     pub czxid: Zxid,
-    /// Transaction that last changed its data.
+    /// The transaction that last changed its data.
     pub mzxid: Zxid,
-    /// Transaction that last changed its children.
+    /// The transaction that last changed its children.
     pub pzxid: Zxid,
-    /// When it was made.
+    /// The creation time.
     pub ctime: Timestamp,
-    /// When its data last changed.
+    /// The time of the last data change.
     pub mtime: Timestamp,
-    /// Changes of data.
+    /// The number of changes to the data.
     pub version: i32,
-    /// Changes of children.
+    /// The number of changes to the children.
     pub cversion: i32,
-    /// Changes of the ACL.
+    /// The number of changes to the ACL.
     pub aversion: i32,
-    /// The session that holds an ephemeral znode, as hex; its top byte is the server that made the session.
+    /// The session that owns an ephemeral znode, in hex. Its top byte is the ID of the server that created the session.
     pub ephemeral_owner: Option<String>,
-    /// Bytes of data.
+    /// The size of the data in bytes.
     pub data_length: i32,
-    /// Children.
     pub num_children: i32,
 }
 
 impl Stat {
-    /// Whether it goes with a session.
     pub const fn is_ephemeral(&self) -> bool {
         self.ephemeral_owner.is_some()
     }
 
-    /// The number of its next sequential child, which is how many children were ever created.
+    /// Returns the number of the next sequential child, which is how many children were ever created.
     ///
     /// Servers report `cversion` as twice that, minus the children that exist.
     pub const fn sequence(&self) -> u32 {
@@ -65,11 +63,11 @@ impl Stat {
     }
 }
 
-/// How data is shown.
+/// A representation of znode data for display.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DataForm {
-    /// What a program wrote in a format of its own, as lines.
+    /// An application-specific format, decoded into lines.
     Decoded,
     /// Indented JSON.
     Json,
@@ -77,15 +75,14 @@ pub enum DataForm {
     Text,
     /// Offsets, bytes and printable characters.
     Hex,
-    /// The same of the bytes as they are stored, where they are packed.
+    /// A hex dump of compressed data, as it is stored.
     Raw,
 }
 
 impl DataForm {
-    /// All of them.
     pub const ALL: [DataForm; 5] = [DataForm::Decoded, DataForm::Json, DataForm::Text, DataForm::Hex, DataForm::Raw];
 
-    /// The word in addresses and answers.
+    /// Returns the value used in URLs and API responses.
     pub const fn key(self) -> &'static str {
         match self {
             DataForm::Decoded => "decoded",
@@ -97,7 +94,7 @@ impl DataForm {
     }
 }
 
-/// How data is packed.
+/// The compression format of znode data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Packing {
@@ -109,7 +106,7 @@ pub enum Packing {
 }
 
 impl Packing {
-    /// Its name, in pages and answers.
+    /// Returns the name used on pages and in API responses.
     pub const fn name(self) -> &'static str {
         match self {
             Packing::Gzip => "gzip",
@@ -121,61 +118,59 @@ impl Packing {
     }
 }
 
-/// A znode's data, already in the form to show.
+/// A znode's data, rendered for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DataView {
-    /// All bytes.
+    /// The total size.
     pub bytes: u64,
     /// Whether the data is null, which some clients treat differently from empty data.
     pub is_null: bool,
-    /// How it is packed, and the bytes inside: those are what the forms show.
+    /// The compression format and the decompressed size. The display modes show the decompressed bytes.
     pub packing: Option<(Packing, u64)>,
-    /// What it is, where it can be decoded.
+    /// The application format, if one was recognised.
     pub format: Option<DataFormat>,
-    /// The form shown.
+    /// The mode in which `text` is rendered.
     pub form: DataForm,
-    /// Forms that this data has; `Hex` always.
+    /// The modes available for this data. Always includes `Hex`.
     pub forms: Vec<DataForm>,
-    /// What is shown, cut at a limit.
+    /// The rendered data, truncated at a limit.
     pub text: String,
-    /// How many bytes the text stands for, when it was cut.
+    /// The number of bytes that `text` covers if it was truncated.
     pub shown_bytes: u64,
 }
 
 /// One child in the tree.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Child {
-    /// Its last part.
+    /// The last path segment.
     pub name: String,
-    /// Children of its own; `None` where it could not be read (no READ, or gone between).
+    /// `None` if the child couldn't be read, because READ is missing or it was just deleted.
     pub num_children: Option<i32>,
-    /// Goes away with a session.
     pub ephemeral: bool,
 }
 
-/// One page of a znode's children, in order of name.
+/// One page of a znode's children, sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChildrenPage {
     /// The parent.
     pub path: ZnodePath,
-    /// Children on this page.
     pub children: Vec<Child>,
-    /// All children, or all that match the prefix.
+    /// The number of children, or of those that match the prefix.
     pub total: u32,
-    /// Index of the first on this page, from 0.
+    /// The zero-based index of the first child on this page.
     pub offset: u32,
 }
 
-/// What the URL of the znode page asks for.
+/// The query parameters of the znode page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ZnodeQuery {
     /// The path; empty for the root.
     pub path: String,
-    /// The key of a form of the data; empty for the right one.
+    /// The key of a `DisplayMode`. Empty selects the best one.
     pub form: String,
-    /// Index of the first child shown of the selected znode; empty for 0.
+    /// The index of the selected znode's first listed child. Empty means 0.
     pub offset: String,
-    /// Only children whose name starts so.
+    /// Lists only the children whose name starts with this.
     pub prefix: String,
 }

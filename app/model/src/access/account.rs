@@ -1,33 +1,32 @@
-//! Accounts as the access pages show them.
+//! Accounts and web sessions, as shown on the access pages.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Binding, Fresh};
 use crate::Timestamp;
 
-/// An account's id: a UUID.
+/// An account's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct AccountId(pub String);
 
-/// A role binding's id: a UUID.
+/// A role binding's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct BindingId(pub String);
 
-/// Who stands behind an account.
+/// The kind of an account's holder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AccountKind {
-    /// Somebody who signs in with a password.
+    /// A user who signs in.
     Person,
-    /// A program: it has tokens and no password.
+    /// A service account, which has tokens and no password.
     Service,
 }
 
 impl AccountKind {
-    /// Both.
     pub const ALL: [AccountKind; 2] = [AccountKind::Person, AccountKind::Service];
 
-    /// The word in the database, in forms and answers.
+    /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
         match self {
             AccountKind::Person => "person",
@@ -35,120 +34,113 @@ impl AccountKind {
         }
     }
 
-    /// The kind with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.key() == key)
     }
 }
 
-/// One account in the list.
+/// An account in the list of users.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AccountRow {
-    /// Its id.
     pub id: AccountId,
-    /// Its name.
     pub name: String,
-    /// Who stands behind it.
     pub kind: AccountKind,
-    /// What it may do. An administrator of a part sees the bindings within that part only.
+    /// The account's role bindings. A scoped administrator sees only those within their scope.
     pub bindings: Vec<BindingRow>,
-    /// When it was disabled: it can do nothing, and the audit goes on naming it.
+    /// A disabled account can do nothing, but its name stays in the audit log.
     pub disabled_at: Option<Timestamp>,
-    /// The last request of one of its web sessions or tokens, as far as it is known.
+    /// The time of the last known request by one of its web sessions or tokens.
     pub seen_at: Option<Timestamp>,
-    /// Web sessions that have not ended.
+    /// The number of active web sessions.
     pub sessions: u32,
-    /// Tokens that have not ended.
+    /// The number of active tokens.
     pub tokens: u32,
 }
 
-/// One binding of an account.
+/// A role binding of an account.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BindingRow {
-    /// Its id.
     pub id: BindingId,
-    /// What it gives.
     pub binding: Binding,
-    /// The group of the company's sign-in that gives it; none where it was bound to the account itself.
+    /// The OIDC group that the binding comes from. `None` if it was bound directly to the account.
     #[serde(default)]
     pub group: Option<String>,
-    /// Whether the one who looks may take it away.
+    /// Whether the viewer may remove the binding.
     pub removable: bool,
 }
 
-/// What an administrator types to add an account.
+/// The form that adds an account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AccountForm {
-    /// Its name: 1 to 100 characters.
+    /// 1 to 100 characters.
     pub name: String,
-    /// A kind's word.
+    /// The key of an [`AccountKind`].
     pub kind: String,
-    /// The first role's word; empty for none yet.
+    /// The key of the initial role. Empty for none.
     pub role: String,
     /// The scope of that role.
     pub scope: String,
 }
 
-/// What the URL asks for.
+/// The query parameters of the users page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct PeopleQuery {
-    /// Part of a name; empty for all.
+    /// A substring of the name. Empty matches all accounts.
     pub q: String,
-    /// A page, from 1.
+    /// The page number, starting at 1.
     pub page: String,
-    /// The opened account's id; `new` for the form that adds one.
+    /// The ID of the account to open, or `new` for the form that adds one.
     pub open: String,
 }
 
-/// One page of accounts, by name.
+/// One page of accounts, sorted by name.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PeoplePage {
     /// At most 50.
     pub rows: Vec<AccountRow>,
-    /// The opened account.
+    /// The account that [`UsersQuery::open`] selects.
     pub opened: Option<AccountRow>,
     /// Web sessions of the opened account.
     pub sessions: Vec<SessionRow>,
-    /// Accounts that match.
+    /// The number of matching accounts on all pages.
     pub matched: u32,
-    /// This page, from 1.
+    /// The page number, starting at 1.
     pub page: u32,
-    /// The password that was just made.
+    /// The password that was just generated.
     pub fresh: Option<Fresh>,
-    /// Parts of the fleet to choose from.
+    /// The scopes that the form offers.
     pub scopes: Vec<String>,
-    /// Whether the one who looks may add, disable and enable accounts and end their sessions: an administrator of everything.
+    /// Whether the viewer is a global administrator, who may add, disable and enable accounts and end their sessions.
     pub can_manage: bool,
-    /// The server's clock when this was made.
+    /// The server's time when the page was built.
     pub now: Timestamp,
 }
 
 /// One web session.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SessionRow {
-    /// SHA-256 of its id, as hex: enough to end it, not to use it.
+    /// The SHA-256 of the session ID, in hex. It is enough to end the session, but not to use it.
     pub key: String,
-    /// When the person signed in.
+    /// The time of sign-in.
     pub started_at: Timestamp,
-    /// When it ends without use.
+    /// The time at which the session expires if it stays idle.
     pub expires_at: Timestamp,
-    /// The address it was begun from.
+    /// The client address at sign-in.
     pub origin: String,
-    /// Whether it is the one that looks.
+    /// Whether this is the viewer's current session.
     pub is_own: bool,
 }
 
-/// The web sessions of whoever looks.
+/// The viewer's web sessions.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SessionsPage {
     /// Newest first.
     pub rows: Vec<SessionRow>,
-    /// Whose they are.
     pub account: AccountId,
-    /// Whether whoever looks sees the page of people.
+    /// Whether the viewer may see the users page.
     pub can_admin: bool,
-    /// The server's clock when this was made.
+    /// The server's time when the page was built.
     pub now: Timestamp,
 }

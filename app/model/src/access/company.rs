@@ -1,101 +1,98 @@
-//! The company's sign-in: rules by which groups there become roles here, and who came in that way.
+//! OpenID Connect sign-in: the rules that map the provider's groups to roles, and the users who signed in through it.
 
 use serde::{Deserialize, Serialize};
 
 use super::{AccountId, Binding};
 use crate::Timestamp;
 
-/// In place of a group: everybody who comes in that way.
+/// The wildcard group, which matches every OIDC user, including those without groups.
 pub const EVERYBODY: &str = "*";
 
-/// A rule's id: a UUID.
+/// A group rule's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct GroupRuleId(pub String);
 
-/// The members of a group get a role on a part of the fleet.
+/// A rule that grants the members of a group a role on a scope.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupRule {
-    /// Its id.
     pub id: GroupRuleId,
-    /// The group as the provider writes it, or [`EVERYBODY`].
+    /// The group's name as the provider sends it, or [`ANY_GROUP`].
     pub group: String,
-    /// What its members get.
+    /// The binding that the group's members receive.
     pub binding: Binding,
-    /// Whether it counts. One that does not is there to be looked at first.
+    /// Whether the rule takes effect. Otherwise it is on trial, so that its effect can be reviewed first.
     pub in_force: bool,
-    /// Whether the one who looks may change it.
+    /// Whether the viewer may change the rule.
     pub removable: bool,
 }
 
 impl GroupRule {
-    /// Whether somebody with these groups is meant.
+    /// Returns whether the rule applies to a user with these groups.
     pub fn meets(&self, groups: &[String]) -> bool {
         self.group == EVERYBODY || groups.contains(&self.group)
     }
 }
 
-/// Somebody who came in by the company's sign-in.
+/// A user who signed in through OIDC.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CompanyPerson {
-    /// Their account here.
     pub account: AccountId,
-    /// Its name.
+    /// The account's name.
     pub name: String,
-    /// Their groups there.
+    /// The user's groups at the provider.
     pub groups: Vec<String>,
-    /// All that the provider claims of them, as JSON.
+    /// All of the user's claims, as JSON.
     pub claims: String,
-    /// When it said so last.
+    /// The time at which the provider last sent these claims.
     pub seen_at: Timestamp,
 }
 
-/// The provider, as it is configured and as it was found the last time.
+/// The identity provider's configuration and last known state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provider {
-    /// Its address.
+    /// The issuer URL.
     pub issuer: String,
     /// The claim that groups are read from.
     pub groups_claim: String,
-    /// Why it could not be used the last time.
+    /// The error from the last attempt to use the provider, if it failed.
     pub trouble: Option<String>,
 }
 
-/// What is typed to add a rule.
+/// The form that adds a group rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct GroupRuleForm {
-    /// A group, or [`EVERYBODY`].
+    /// A group's name, or [`ANY_GROUP`].
     pub group: String,
-    /// A role's word.
+    /// A role's key.
     pub role: String,
-    /// A scope.
     pub scope: String,
 }
 
-/// What the URL asks for.
+/// The query parameters of the OIDC page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CompanyQuery {
-    /// Part of a name or of a group; empty for all.
+    /// A substring of a user's name or group. Empty matches all users.
     pub q: String,
 }
 
-/// The page.
+/// The data of the OIDC page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CompanyPage {
-    /// None where the configuration names none.
+    /// `None` if no provider is configured.
     pub provider: Option<Provider>,
-    /// Rules within the part of whoever looks, by group.
+    /// The rules within the viewer's scope, sorted by group.
     pub rules: Vec<GroupRule>,
-    /// At most 50, the last ones first; nobody for an administrator of a part, because claims are personal.
+    /// At most 50, most recent first. Empty for a scoped administrator, because claims are personal data.
     pub people: Vec<CompanyPerson>,
-    /// People who match.
+    /// The total number of matching users.
     pub matched: u32,
-    /// Parts of the fleet to choose from.
+    /// The scopes that the form offers.
     pub scopes: Vec<String>,
-    /// Whether whoever looks is an administrator of everything.
+    /// Whether the viewer is a global administrator.
     pub can_manage: bool,
-    /// The server's clock when this was made.
+    /// The server's time when the page was built.
     pub now: Timestamp,
 }
 

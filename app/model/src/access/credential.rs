@@ -1,33 +1,32 @@
-//! Credentials for ensembles whose ACLs ask who a client is.
+//! Credentials for ensembles that require clients to authenticate.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Rights, Scope, Verb};
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 
-/// A credential's id: a UUID.
+/// A credential's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct CredentialId(pub String);
 
-/// How a client says who it is.
+/// A method of authenticating to ZooKeeper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scheme {
-    /// A name and a password, beside whatever else the session is known as (`addauth digest`).
+    /// A name and password, added to the session's other identities (`addauth digest`).
     Digest,
-    /// A name and a password by SASL (DIGEST-MD5), before the session does anything.
+    /// A name and password through SASL (DIGEST-MD5), before the session's first request.
     Sasl,
     /// The ensemble's own super-user. Its password stays in the ensemble's Secret.
     Super,
-    /// By the port that speaks TLS, with a certificate of one's own where clients must have one.
+    /// A connection to the TLS port, with a client certificate if the ensemble requires one.
     Tls,
 }
 
 impl Scheme {
-    /// All of them.
     pub const ALL: [Scheme; 4] = [Scheme::Digest, Scheme::Sasl, Scheme::Super, Scheme::Tls];
 
-    /// The word in the database, in forms and answers.
+    /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
         match self {
             Scheme::Digest => "digest",
@@ -37,65 +36,62 @@ impl Scheme {
         }
     }
 
-    /// The scheme with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|scheme| scheme.key() == key)
     }
 
-    /// Whether a name is typed for it, and something secret.
+    /// Returns whether the user must enter a name and a secret for this scheme.
     pub const fn is_typed(self) -> bool {
         !matches!(self, Scheme::Super)
     }
 }
 
-/// What is wrong with certificates as they were typed.
+/// An error in the PEM certificates that a user entered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PemFault {
-    /// None that a server's could be signed by.
+    /// There is no CA certificate to verify servers with.
     NoAuthority,
-    /// The key has a password.
+    /// The key is protected by a password.
     EncryptedKey,
     /// The key cannot be read.
     BadKey,
-    /// No certificate belongs to the key.
+    /// No certificate matches the key.
     OtherKey,
 }
 
-/// Why there is no way into an ensemble by TLS.
+/// The reason that a TLS connection to an ensemble failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TlsFault {
-    /// It takes nothing else, and there are no certificates for it.
+    /// The ensemble accepts only TLS, and Menagerie has no certificates for it.
     NoCertificates,
-    /// Nobody whom Menagerie knows signed the server's certificate.
+    /// The server's certificate is not signed by a CA that Menagerie trusts.
     Untrusted,
-    /// The server's certificate is not valid today.
+    /// The server's certificate has expired or is not valid yet.
     Expired,
-    /// The server wants another certificate of its clients, or one at all.
+    /// The server rejected the client certificate, or requires one.
     Refused,
 }
 
-/// As whom ensembles know Menagerie, while it reads and writes znodes for those who may do something.
+/// An identity that Menagerie uses to read and write znodes on behalf of authorised users.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Credential {
-    /// Its id.
     pub id: CredentialId,
-    /// For which ensembles.
+    /// The ensembles that the credential is used for.
     pub scope: Scope,
-    /// How.
     pub scheme: Scheme,
-    /// The name there.
+    /// The user name in ZooKeeper.
     pub user: String,
-    /// What people must be allowed to do there for it to be used for them: one of [`Credential::VERBS`].
+    /// The verb that a user must hold for the credential to be used on their behalf. One of [`Credential::VERBS`].
     pub verb: Verb,
 }
 
 impl Credential {
-    /// Whom it can be for: whoever reads znodes, whoever changes them, administrators.
+    /// The verbs that a credential can require: those of znode readers, znode writers and administrators.
     pub const VERBS: [Verb; 3] = [Verb::ZnodeRead, Verb::ZnodeWrite, Verb::Admin];
 
-    /// Whether it is used for somebody with these rights, at and below a path.
+    /// Returns whether the credential is used for a user with these permissions, at and below `path`.
     pub fn is_for(&self, rights: &Rights, ensemble: &EnsembleName, path: &ZnodePath) -> bool {
         self.scope.covers(ensemble) && rights.may_at(self.verb, ensemble, path)
     }
@@ -104,36 +100,35 @@ impl Credential {
 /// A credential as administrators see it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CredentialRow {
-    /// The credential.
     pub credential: Credential,
     /// Ensembles in its scope that appeared after it was added. It isn't used for them until that is confirmed.
     pub unconfirmed: Vec<EnsembleName>,
 }
 
-/// What an administrator types to add one.
+/// The form that adds a credential.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CredentialForm {
-    /// A scheme's word.
+    /// The key of a [`Scheme`].
     pub kind: String,
-    /// The name there.
+    /// The user name in ZooKeeper.
     pub name: String,
-    /// For which ensembles.
+    /// The ensembles that the credential is used for.
     pub scope: String,
-    /// A verb's word: for those who may do that.
+    /// The key of the verb that users must hold.
     pub used_for: String,
 }
 
-/// Credentials for ensembles.
+/// The data of the credentials page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CredentialsPage {
-    /// Those within the part that one is an administrator of.
+    /// The credentials within the scopes that the viewer administers.
     pub rows: Vec<CredentialRow>,
-    /// Parts of the fleet to choose from.
+    /// The scopes that the form offers.
     pub scopes: Vec<String>,
-    /// Whether passwords can be kept: they are encrypted with a key that the configuration names.
+    /// Whether an encryption key is configured, without which passwords cannot be stored.
     pub keeps_passwords: bool,
-    /// The server's clock when this was made.
+    /// The server's time when the page was built.
     pub now: Timestamp,
 }
 

@@ -1,32 +1,30 @@
-//! What one person or one token may do: roles bound to scopes, and for a token the one binding that it never exceeds.
+//! The permissions of a user or token: roles bound to scopes and, for a token, one binding that limits them.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Role, Scope, Verb};
 use crate::{EnsembleName, znode::ZnodePath};
 
-/// A role on a part of the fleet.
+/// A role on a scope of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Binding {
-    /// What may be done.
     pub role: Role,
-    /// On what.
     pub scope: Scope,
 }
 
 impl Binding {
-    /// Where it gives a verb.
+    /// Returns the scope in which this binding grants `verb`, if any.
     pub fn gives(&self, verb: Verb) -> Option<Scope> {
         self.role.may(verb).then(|| self.scope.of(verb)).flatten()
     }
 }
 
-/// The role that gives least and still something to whoever has these.
+/// Returns the least privileged role that is still useful for a token of an account with these bindings.
 pub fn least_of(own: &[Binding]) -> Role {
     if own.iter().any(|binding| binding.role.may(Verb::ZnodeRead)) { Role::Viewer } else { Role::Auditor }
 }
 
-/// Bindings, and the limit of a token. Without a binding nothing is allowed.
+/// An account's bindings, optionally limited by a token. Without a binding, nothing is allowed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rights {
     bindings: Vec<Binding>,
@@ -34,19 +32,18 @@ pub struct Rights {
 }
 
 impl Rights {
-    /// What these bindings give.
     pub const fn new(bindings: Vec<Binding>) -> Self {
         Self { bindings, limit: None }
     }
 
-    /// The same, but no more than that binding gives: a token can do at most what its account can.
+    /// Restricts the permissions to those that `limit` also grants, so a token never exceeds its account.
     #[must_use]
     pub fn within(mut self, limit: Option<Binding>) -> Self {
         self.limit = limit;
         self
     }
 
-    /// Where the verb is allowed. The other answers follow from this one.
+    /// Returns the scopes in which `verb` is allowed. All other checks are derived from this.
     pub fn scopes(&self, verb: Verb) -> Vec<Scope> {
         let given = self.bindings.iter().filter_map(|binding| binding.gives(verb));
         match &self.limit {
@@ -55,11 +52,11 @@ impl Rights {
         }
     }
 
-    /// Below which paths of an ensemble the verb is allowed: the root where it is everywhere, nothing where it is nowhere.
+    /// Returns the roots of the subtrees in which `verb` is allowed: `/` for the whole ensemble, and none if it is denied.
     pub fn paths(&self, verb: Verb, name: &EnsembleName) -> Vec<ZnodePath> {
         let given = self.scopes(verb).into_iter().filter(|scope| scope.covers(name));
         let mut given: Vec<ZnodePath> = given.map(|scope| scope.path().cloned().unwrap_or_else(ZnodePath::root)).collect();
-        // In order, whatever holds a path stands before it.
+        // Sorting puts every ancestor before its descendants.
         given.sort();
         let mut widest: Vec<ZnodePath> = Vec::new();
         for path in given {
@@ -70,42 +67,42 @@ impl Rights {
         widest
     }
 
-    /// Whether the verb is allowed on a znode.
+    /// Returns whether `verb` is allowed on a znode.
     pub fn may_at(&self, verb: Verb, name: &EnsembleName, path: &ZnodePath) -> bool {
         self.paths(verb, name).iter().any(|own| own.holds(path))
     }
 
-    /// Whether the verb is allowed on that ensemble.
+    /// Returns whether `verb` is allowed on an ensemble.
     pub fn may(&self, verb: Verb, name: &EnsembleName) -> bool {
         self.scopes(verb).iter().any(|scope| scope.covers(name))
     }
 
-    /// Whether the verb is allowed on anything at all.
+    /// Returns whether `verb` is allowed in at least one scope.
     pub fn may_somewhere(&self, verb: Verb) -> bool {
         !self.scopes(verb).is_empty()
     }
 
-    /// Whether the verb is allowed on everything, and so on what belongs to no ensemble.
+    /// Returns whether `verb` is allowed globally, which includes resources that belong to no ensemble.
     pub fn may_everywhere(&self, verb: Verb) -> bool {
         self.scopes(verb).contains(&Scope::Everything)
     }
 
-    /// Whether the verb is allowed on all of that scope.
+    /// Returns whether `verb` is allowed throughout `scope`.
     pub fn may_within(&self, verb: Verb, scope: &Scope) -> bool {
         self.scopes(verb).iter().any(|own| own.contains(scope))
     }
 
-    /// Whether all that a binding gives is allowed.
+    /// Returns whether these permissions include everything that `binding` grants.
     pub fn reaches(&self, wanted: &Binding) -> bool {
         Verb::ALL.into_iter().all(|verb| wanted.gives(verb).is_none_or(|scope| self.may_within(verb, &scope)))
     }
 
-    /// The bindings themselves, for display.
+    /// Returns the bindings, for display.
     pub fn bindings(&self) -> &[Binding] {
         &self.bindings
     }
 
-    /// The limit of a token.
+    /// Returns the token's limit, if any.
     pub const fn limit(&self) -> Option<&Binding> {
         self.limit.as_ref()
     }

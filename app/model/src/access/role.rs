@@ -1,8 +1,8 @@
-//! The whole rule book: which role gives which verb.
+//! Roles, verbs, and the table of which role grants which verb.
 
 use serde::{Deserialize, Serialize};
 
-/// What can be done.
+/// An action that a role can grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verb {
@@ -20,9 +20,9 @@ pub enum Verb {
     Delete,
     /// Change settings and the pod template; pause, continue and abort such an operation.
     Configure,
-    /// Read the audit.
+    /// Read the audit log.
     AuditRead,
-    /// Add people, bind roles, end web sessions, revoke tokens.
+    /// Add users, bind roles, end web sessions, revoke tokens.
     Admin,
     /// Change ZooKeeper's version; pause, continue and abort such an operation.
     Upgrade,
@@ -30,7 +30,7 @@ pub enum Verb {
     Stop,
     /// Start stopped ensembles; pause, continue and abort such an operation.
     Start,
-    /// Publish, enable, disable and remove packages of OpenSaola, for a whole cluster at once.
+    /// Publish, enable, disable and remove OpenSaola packages, which affects a whole cluster.
     Package,
     /// Create znodes, change their data and their ACLs.
     ZnodeWrite,
@@ -41,7 +41,7 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// All of them, in the order of the rule book's columns.
+    /// All verbs, in the order of the role table's columns.
     pub const ALL: [Verb; 16] = [
         Verb::View,
         Verb::ZnodeRead,
@@ -61,7 +61,7 @@ impl Verb {
         Verb::Admin,
     ];
 
-    /// The word in URLs, answers and the audit.
+    /// Returns the key used in URLs, responses and the audit log.
     pub const fn key(self) -> &'static str {
         match self {
             Verb::View => "view",
@@ -83,38 +83,37 @@ impl Verb {
         }
     }
 
-    /// Whether it is about znodes, and so can be given below a path alone.
+    /// Returns whether the verb applies to znodes, and so can be limited to a path.
     pub const fn is_of_znodes(self) -> bool {
         matches!(self, Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)
     }
 
-    /// The verb with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|verb| verb.key() == key)
     }
 }
 
-/// A role.
+/// A fixed set of verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Role {
-    /// Sees, and changes nothing.
+    /// Has read-only access to ensembles and znodes.
     Viewer,
-    /// Runs ensembles.
+    /// Manages ensembles.
     Operator,
-    /// Runs ensembles and decides who may do what.
+    /// Manages ensembles and permissions.
     Admin,
-    /// Reads the audit, and neither data nor actions.
+    /// Reads the audit log, but cannot read znodes or run actions.
     Auditor,
-    /// Changes znodes, and no ensemble.
+    /// Changes znodes, but not ensembles.
     Editor,
 }
 
 impl Role {
-    /// All of them, in the order of the rule book's rows.
+    /// All roles, in the order of the role table's rows.
     pub const ALL: [Role; 5] = [Role::Viewer, Role::Editor, Role::Operator, Role::Admin, Role::Auditor];
 
-    /// The table role × verb.
+    /// Returns whether the role grants `verb`.
     pub const fn may(self, verb: Verb) -> bool {
         match self {
             Role::Viewer => matches!(verb, Verb::View | Verb::ZnodeRead),
@@ -124,12 +123,12 @@ impl Role {
             }
             Role::Auditor => matches!(verb, Verb::View | Verb::AuditRead),
             Role::Editor => verb.is_of_znodes() || matches!(verb, Verb::View),
-            // Whose data it is decides who changes it: an administrator binds that role, to themselves where they need it.
+            // The data's owner decides who may change it. Administrators who need to can bind the editor role to themselves.
             Role::Admin => !matches!(verb, Verb::ZnodeWrite | Verb::ZnodeDelete),
         }
     }
 
-    /// The word in the database, in forms and answers.
+    /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {
         match self {
             Role::Viewer => "viewer",
@@ -140,13 +139,12 @@ impl Role {
         }
     }
 
-    /// The role with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.key() == key)
     }
 }
 
-/// The whole table, row by row, for people to read and to choose from.
+/// Returns every role with the verbs that it grants, for display and selection.
 pub fn rule_book() -> [(Role, [(Verb, bool); 16]); 5] {
     Role::ALL.map(|role| (role, Verb::ALL.map(|verb| (verb, role.may(verb)))))
 }

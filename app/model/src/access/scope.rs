@@ -1,5 +1,7 @@
-//! On what a role counts: everything, a cluster, a namespace, or one ensemble. Written `*`, `alpha`, `alpha/orders`, `alpha/orders/zk-orders`. After a
-//! colon follows a path where it counts for the znodes below that alone: `alpha/orders:/config`.
+//! The scope of a role binding: everything, a cluster, a namespace or one ensemble.
+//!
+//! Scopes are written `*`, `alpha`, `alpha/orders` and `alpha/orders/zk-orders`. A path after a colon limits the scope to that znode
+//! subtree: `alpha/orders:/config`.
 
 use std::{fmt, str::FromStr};
 
@@ -8,26 +10,26 @@ use serde::{Deserialize, Serialize};
 use super::Verb;
 use crate::{EnsembleName, znode::ZnodePath};
 
-/// The longest name that Kubernetes knows.
+/// Maximum length of a Kubernetes name.
 const LONGEST: usize = 253;
 
-/// A part of the fleet. Two of them are either one within the other or have nothing in common.
+/// A part of the fleet. Ignoring znode paths, two scopes are either nested or disjoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub enum Scope {
-    /// Every cluster, those to come as well, and what belongs to no ensemble.
+    /// Every cluster, including those added later, and everything that belongs to no ensemble.
     Everything,
     /// Every ensemble of a cluster.
     Cluster(String),
     /// Every ensemble of a namespace: cluster, namespace.
     Namespace(String, String),
-    /// One ensemble, whether or not it is there.
+    /// One ensemble, whether or not it exists.
     Ensemble(EnsembleName),
     /// The znodes at and below a path, in every ensemble of another scope.
     Znodes(Box<Scope>, ZnodePath),
 }
 
-/// A text that is no scope.
+/// The error for a string that isn't a valid scope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[error(
@@ -36,7 +38,7 @@ pub enum Scope {
 pub struct ScopeFault;
 
 impl Scope {
-    /// Whether an ensemble stands within it.
+    /// Returns whether the ensemble is in this scope.
     pub fn covers(&self, name: &EnsembleName) -> bool {
         match self {
             Scope::Everything => true,
@@ -47,14 +49,14 @@ impl Scope {
         }
     }
 
-    /// Whether all of the other stands within it.
+    /// Returns whether `other` lies entirely within this scope.
     pub fn contains(&self, other: &Scope) -> bool {
         let ensembles = self.parts().iter().zip(other.parts()).all(|(own, other)| own.is_none() || *own == other);
         let znodes = self.path().is_none_or(|own| other.path().is_some_and(|other| own.holds(other)));
         ensembles && znodes
     }
 
-    /// What two scopes have in common, or nothing.
+    /// Returns the intersection, or `None` if the scopes are disjoint.
     pub fn meet(&self, other: &Scope) -> Option<Scope> {
         let (own, others) = (self.ensembles(), other.ensembles());
         let ensembles = narrower(own, others, Scope::contains)?;
@@ -65,7 +67,9 @@ impl Scope {
         Some(ensembles.clone().below(path.cloned()))
     }
 
-    /// What a role on it gives of a verb: where a path is named, znodes, and the sight of their ensembles.
+    /// Returns the scope in which a role bound here grants `verb`.
+    ///
+    /// A scope with a path grants only the znode verbs, plus `View` on the enclosing ensembles.
     pub fn of(&self, verb: Verb) -> Option<Scope> {
         match (self, verb) {
             (Scope::Znodes(within, _), Verb::View) => Some((**within).clone()),
@@ -74,17 +78,17 @@ impl Scope {
         }
     }
 
-    /// The path below which it counts, where it counts for znodes alone.
+    /// Returns the root of the subtree, if the scope is limited to znodes.
     pub const fn path(&self) -> Option<&ZnodePath> {
         if let Scope::Znodes(_, path) = self { Some(path) } else { None }
     }
 
-    /// The same without a path.
+    /// Returns this scope without its znode path.
     pub fn ensembles(&self) -> &Scope {
         if let Scope::Znodes(within, _) = self { within } else { self }
     }
 
-    /// The same for the znodes at and below a path alone. At the root that is all of it.
+    /// Limits this scope to the subtree at `path`. The root path leaves it unchanged.
     #[must_use]
     pub fn below(self, path: Option<ZnodePath>) -> Scope {
         match path.filter(|path| *path != ZnodePath::root()) {
@@ -93,7 +97,7 @@ impl Scope {
         }
     }
 
-    /// Cluster, namespace, ensemble, as far as it names them.
+    /// Returns the cluster, namespace and ensemble, as far as the scope names them.
     pub fn parts(&self) -> [Option<&str>; 3] {
         match self {
             Scope::Everything => [None; 3],
@@ -104,7 +108,7 @@ impl Scope {
         }
     }
 
-    /// From its parts; a part without the one before it names nothing.
+    /// Builds a scope from its parts. Fails if a part is given without the preceding one.
     pub fn from_parts(cluster: Option<String>, namespace: Option<String>, ensemble: Option<String>) -> Result<Self, ScopeFault> {
         match (cluster, namespace, ensemble) {
             (None, None, None) => Ok(Scope::Everything),

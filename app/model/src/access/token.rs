@@ -1,4 +1,4 @@
-//! API tokens: for programs, with a scope and an end. The secret is shown once and kept as a hash.
+//! API tokens, each with a scope and an expiry. The secret is shown once and stored as a hash.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,61 +12,55 @@ pub struct TokenId(pub String);
 /// One token in the list.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TokenRow {
-    /// Its id.
     pub id: TokenId,
-    /// What it is for, in its owner's words.
+    /// The token's purpose, as described by its owner.
     pub name: String,
     /// The first characters of the secret, to tell tokens apart in configuration files.
     pub hint: String,
-    /// Whose it is.
+    /// The account that owns the token.
     pub account: AccountId,
-    /// Whose it is, by name.
     pub account_name: String,
-    /// What it gives at most; its account's bindings limit it further.
+    /// The most that the token grants. The account's bindings limit it further.
     pub limit: Binding,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// When it ends.
     pub expires_at: Timestamp,
-    /// When it was revoked.
     pub revoked_at: Option<Timestamp>,
-    /// Its last use, kept to the minute.
+    /// Time of the last use, to the minute.
     pub last_used_at: Option<Timestamp>,
-    /// The address of its last use.
+    /// Client address of the last use.
     pub last_used_origin: Option<String>,
 }
 
-/// What a person types to get a token.
+/// The form that creates a token.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct TokenForm {
-    /// What it is for.
+    /// The token's purpose.
     pub name: String,
-    /// A role's word.
+    /// The key of a role.
     pub role: String,
-    /// A scope.
     pub scope: String,
-    /// Days until it ends: 1 to 365.
+    /// Days until expiry, from 1 to 365.
     pub days: String,
-    /// Whose: an account's id; empty for one's own.
+    /// The ID of the owning account. Empty for the caller's account.
     pub account: String,
 }
 
-/// Tokens of whoever looks; for an administrator of everything, of everybody.
+/// The viewer's tokens, or all tokens for a global administrator.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TokensPage {
-    /// Newest first, at most 200; ended ones stay for 30 days.
+    /// Newest first, at most 200. Expired and revoked tokens stay listed for 30 days.
     pub rows: Vec<TokenRow>,
-    /// Accounts that a token can be made for beside one's own: programs, for an administrator of everything.
+    /// The service accounts for which a global administrator can also create tokens.
     pub services: Vec<(AccountId, String)>,
-    /// Whether whoever looks sees the page of people.
+    /// Whether the viewer can open the users page.
     pub can_admin: bool,
-    /// What whoever looks may do: a token can do no more.
+    /// The viewer's bindings, which a token cannot exceed.
     pub own: Vec<Binding>,
-    /// Parts of the fleet to choose from.
+    /// The scopes to choose from.
     pub scopes: Vec<String>,
-    /// The token that was just made.
+    /// The token that was just created.
     pub fresh: Option<Fresh>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

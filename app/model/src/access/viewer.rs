@@ -1,4 +1,4 @@
-//! The person who looks, and what surrounds every page.
+//! The signed-in user and the data shown around every page.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,57 +7,53 @@ use crate::{
     fleet::{ClusterState, FleetQuery},
 };
 
-/// A view of the fleet under a name.
+/// A named view of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedView {
-    /// Its id.
     pub id: String,
-    /// Its name.
     pub name: String,
-    /// What the fleet is filtered and sorted by.
+    /// The filter and sort order.
     pub query: FleetQuery,
-    /// Whether everybody has it.
+    /// Whether all users see the view.
     pub is_shared: bool,
-    /// Whether whoever looks may remove it.
+    /// Whether the viewer can delete the view.
     pub removable: bool,
 }
 
-/// The person who looks. Counts and clusters are of what they may see.
+/// The signed-in user. Counts and clusters cover only what they have permission to see.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Viewer {
-    /// The name they signed in with.
+    /// The sign-in name.
     pub name: String,
-    /// Their roles, each on its part of the fleet.
     pub bindings: Vec<Binding>,
-    /// Verbs that they have anywhere: a page hides what leads nowhere. It decides nothing.
+    /// The verbs that the user has in any scope. Only used to hide links, never for authorisation.
     pub verbs: Vec<Verb>,
-    /// Ensembles in all.
+    /// Total number of ensembles.
     pub ensembles: u32,
-    /// Operations that are open; `None` when Postgres does not answer.
+    /// Number of open operations. `None` if Postgres is unreachable.
     pub open_operations: Option<u32>,
-    /// Alerts that fire and are not muted.
+    /// Number of firing alerts that aren't muted.
     #[serde(default)]
     pub alerts: u32,
     /// Cordoned nodes that have members, by cluster.
     #[serde(default)]
     pub cordoned: Vec<(String, Vec<String>)>,
-    /// The clusters.
     pub clusters: Vec<ClusterState>,
-    /// Views of the fleet that they or others saved.
+    /// The user's saved views and those shared by others.
     #[serde(default)]
     pub views: Vec<SavedView>,
-    /// Whether actions can be recorded; without that the panel reads only.
+    /// Whether actions can be recorded. If not, Menagerie is read-only.
     pub can_record: bool,
-    /// Why the database cannot be used, for those who administer the whole panel.
+    /// The reason that the database is unusable. Only set for global administrators.
     #[serde(default)]
     pub database_fault: Option<String>,
-    /// The number of stored rows that could not be read, by table. For the same administrators.
+    /// Number of unreadable stored rows, by table. Only set for global administrators.
     #[serde(default)]
     pub unreadable_rows: Vec<(String, u32)>,
 }
 
 impl Viewer {
-    /// Whether a page that needs the verb leads anywhere.
+    /// Returns whether the user has `verb` in any scope.
     pub fn has(&self, verb: Verb) -> bool {
         self.verbs.contains(&verb)
     }

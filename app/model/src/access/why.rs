@@ -1,52 +1,49 @@
-//! Why somebody may do something, or not: what each of their roles has to do with it, which roles would give it, and who can bind one.
+//! Explains an access decision: how each of the user's bindings applies, which roles would grant the verb, and who can bind them.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Binding, Role, Scope, Verb};
 
-/// What the address asks for.
+/// The URL parameters that select the decision to explain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct WhyQuery {
-    /// A verb's word; empty for seeing.
+    /// The key of a verb. Empty means `View`.
     pub verb: String,
     /// A scope; empty for everything.
     pub on: String,
 }
 
-/// The answer.
+/// An access decision with its reasons.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Why {
-    /// What is asked about.
     pub verb: Verb,
-    /// On what.
     pub scope: Scope,
-    /// Whether it is allowed.
     pub allowed: bool,
-    /// Their roles, each with what it has to do with it.
+    /// The user's bindings and how each applies.
     pub own: Vec<(Binding, Bearing)>,
-    /// Roles that would give it.
+    /// The roles that would grant the verb.
     pub roles: Vec<Role>,
-    /// People who can bind one there, at most ten.
+    /// Up to ten users who can bind a role in this scope.
     pub administrators: Vec<String>,
 }
 
-/// What a role has to do with a wish.
+/// How a binding applies to a requested verb and scope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Bearing {
-    /// It gives it.
+    /// Grants the verb in the scope.
     Gives,
-    /// It is bound there and does not give the verb.
+    /// Covers the scope but doesn't grant the verb.
     LacksVerb,
-    /// It gives the verb, and is bound elsewhere.
+    /// Grants the verb, but in another scope.
     Elsewhere,
-    /// Neither.
+    /// Matches neither the verb nor the scope.
     Nothing,
 }
 
 impl Binding {
-    /// What it has to do with a verb on a scope.
+    /// Returns how this binding applies to `verb` in `scope`.
     pub fn bearing(&self, verb: Verb, scope: &Scope) -> Bearing {
         match self.gives(verb) {
             Some(given) if given.contains(scope) => Bearing::Gives,

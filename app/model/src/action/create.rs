@@ -1,4 +1,4 @@
-//! A new ensemble: what a person types, and the checked wish that follows from it.
+//! The form that creates an ensemble, and the validated spec built from it.
 
 mod check;
 mod fault;
@@ -24,18 +24,18 @@ use crate::{
     kubernetes::node::PodAsks,
 };
 
-/// In `network_policy`: a yes that was asked for. The form's default `yes` holds only where the driver can do it.
+/// The value of `network_policy` for an explicit request. The form's default, `yes`, applies only if the driver supports it.
 pub const REQUIRED: &str = "required";
 
-/// The form as typed, kept whole so that nothing is lost when something is wrong. It travels in the URL: it holds no secret.
+/// The raw form input, preserved so that a validation error loses nothing. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CreateForm {
-    /// The word of a driver.
+    /// The key of a driver.
     pub driver: String,
     /// A configured cluster.
     pub cluster: String,
-    /// An RFC 1123 label; made when it does not exist.
+    /// An RFC 1123 label. The namespace is created if it doesn't exist.
     pub namespace: String,
     /// An RFC 1123 label.
     pub name: String,
@@ -43,7 +43,7 @@ pub struct CreateForm {
     pub members: String,
     /// ZooKeeper's version, one of those offered.
     pub version: String,
-    /// CPU per member as Kubernetes writes it (`500m`, `2`).
+    /// CPU per member, as a Kubernetes quantity (`500m`, `2`).
     pub cpu: String,
     /// Memory limit per member (`1Gi`).
     pub memory: String,
@@ -53,26 +53,26 @@ pub struct CreateForm {
     pub storage: String,
     /// A StorageClass; empty for the cluster's default.
     pub storage_class: String,
-    /// The word of what becomes of the data.
+    /// The key of a [`VolumePolicy`].
     pub volumes: String,
     /// `yes` for a network policy, `no` for none.
     #[serde(rename = "networkPolicy")]
     pub network_policy: String,
-    /// Labels that a node must have, `key=value`, one a line.
+    /// Required node labels, one `key=value` per line.
     #[serde(rename = "nodeSelector")]
     pub node_selector: String,
-    /// Taints of nodes that are tolerated, as kubectl writes them, one a line.
+    /// Tolerated taints in kubectl syntax, one per line.
     pub tolerations: String,
-    /// How members keep away from each other; empty for what is usual.
+    /// The key of an anti-affinity rule. Empty for the default.
     #[serde(rename = "antiAffinity")]
     pub anti_affinity: String,
-    /// Labels of the pods, `key=value`, one a line.
+    /// Pod labels, one `key=value` per line.
     pub labels: String,
-    /// Annotations of the pods, `key=value`, one a line.
+    /// Pod annotations, one `key=value` per line.
     pub annotations: String,
-    /// `yes` to take over the volumes that an ensemble of the name left.
+    /// `yes` to reuse the volumes left by an earlier ensemble of the same name.
     pub kept: String,
-    /// The word of a preset that shall fill the sizes.
+    /// The key of a preset that fills in the sizes.
     pub preset: String,
     /// `yes` to see the review page.
     pub review: String,
@@ -108,12 +108,12 @@ impl Default for CreateForm {
 }
 
 impl CreateForm {
-    /// Whether it shall take over the volumes that an ensemble of the name left.
+    /// Returns whether to reuse the volumes left by an earlier ensemble of the same name.
     pub fn takes_over(&self) -> bool {
         self.kept == "yes"
     }
 
-    /// What was typed of the pod template beyond resources.
+    /// Returns the pod template fields other than resources.
     pub fn pods(&self) -> PodForm {
         let fields = [
             (PodKey::NodeSelector, &self.node_selector),
@@ -127,10 +127,9 @@ impl CreateForm {
     }
 }
 
-/// A checked form.
+/// A validated create form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateSpec {
-    /// Who runs it.
     #[serde(default)]
     pub driver: DriverKind,
     /// Voters: 1, 3, 5, 7 or 9.
@@ -149,86 +148,82 @@ pub struct CreateSpec {
     pub storage: String,
     /// StorageClass; `None` for the cluster's default.
     pub storage_class: Option<String>,
-    /// What becomes of the data.
     #[serde(default)]
     pub volumes: Volumes,
-    /// What else its pod template shall have.
+    /// Additional pod template fields.
     #[serde(default)]
     pub pods: Vec<PodChange>,
-    /// The package of OpenSaola that makes it, where that is who runs it.
+    /// The package to use, if the driver is OpenSaola.
     #[serde(default)]
     pub package: Option<platform::Package>,
-    /// Whether a network policy keeps the members' own ports to them; for ensembles that this panel runs itself.
+    /// Whether a NetworkPolicy restricts the internal ports to the members. Only for ensembles that Menagerie manages itself.
     #[serde(default)]
     pub network_policy: bool,
-    /// Whether it takes over the volumes that an ensemble of the name left.
+    /// Whether to reuse the volumes left by an earlier ensemble of the same name.
     #[serde(default)]
     pub takes_over: bool,
 }
 
 impl CreateSpec {
-    /// What each of its pods asks of a node.
+    /// Returns what each pod requires of a node.
     pub fn asks(&self) -> PodAsks {
         PodAsks { cpu: Some(self.cpu.clone()), memory: Some(self.memory.clone()), ..PodAsks::default() }.with(&self.pods)
     }
 }
 
-/// What a cluster offers to a new ensemble.
+/// The options that a cluster offers for a new ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterOffer {
-    /// The cluster.
     pub name: String,
-    /// Its namespaces.
     pub namespaces: Vec<String>,
-    /// The only one that this panel looks after, where there is such a one.
+    /// The single namespace that Menagerie is restricted to, if any.
     pub only_namespace: Option<String>,
-    /// The drivers whose objects it serves.
+    /// The drivers whose resource types the cluster serves.
     pub drivers: Vec<DriverKind>,
-    /// OpenSaola's operators that are ready, in order of name.
+    /// The ready OpenSaola operators, sorted by name.
     pub operators: Vec<platform::ReadyOperator>,
-    /// OpenSaola's package, or what lacks of it.
+    /// The OpenSaola package, or the missing prerequisite.
     pub package: Result<platform::Package, platform::PlatformLack>,
-    /// Its StorageClasses, the default one first.
+    /// The StorageClasses, default first.
     pub storage_classes: Vec<StorageClass>,
-    /// Whether these are all, and not what the panel may see of them.
+    /// Whether Menagerie has permission to see all StorageClasses.
     pub sees_classes: bool,
 }
 
 impl ClusterOffer {
-    /// The namespaces in which operators that are ready act, where none of them acts in this one.
+    /// Returns the namespaces that the ready operators watch, or `None` if one of them watches `namespace`.
     pub fn watched_elsewhere(&self, namespace: &str) -> Option<Vec<String>> {
         let acts = self.operators.iter().any(|operator| is_watched(&operator.watches, namespace));
         (!acts).then(|| self.operators.iter().flat_map(|operator| operator.watches.clone()).collect())
     }
 }
 
-/// A StorageClass.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StorageClass {
-    /// Its name.
     pub name: String,
     /// Whether the cluster uses it when none is named.
     pub default: bool,
 }
 
-/// A version on offer with its image.
+/// An available ZooKeeper version and its image.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VersionOffer {
     /// For example `3.9.4`.
     pub version: String,
-    /// For example `docker.io/library/zookeeper:3.9.4`. Images for pravega's operator hold its scripts: others do not start there. For OpenSaola it
-    /// is the one that its package makes of registry, project and version: `registry/project/zookeeper:3.7.2`; for Stackable the one that its
-    /// operator makes of the version.
+    /// For example `docker.io/library/zookeeper:3.9.4`.
+    ///
+    /// The pravega operator can only start images that contain its scripts. The OpenSaola package builds the image name from registry,
+    /// project and version: `registry/project/zookeeper:3.7.2`. The Stackable operator derives it from the version.
     pub image: String,
-    /// By which driver the image can be run.
+    /// The driver that can run the image.
     #[serde(default)]
     pub driver: DriverKind,
 }
 
-/// Everything that can be chosen from.
+/// All options for a new ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateOffer {
-    /// Clusters that answer.
+    /// The reachable clusters.
     pub clusters: Vec<ClusterOffer>,
     /// Versions, newest first.
     pub versions: Vec<VersionOffer>,

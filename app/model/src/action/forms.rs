@@ -1,4 +1,6 @@
-//! Pages on which a change is chosen or typed: the form with its faults, and the plan once there are none and a review was asked for.
+//! Data of the pages on which a user enters a change.
+//!
+//! A form page contains the input and its errors. It also contains the plan once the input is valid and the user has requested a review.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,81 +15,73 @@ use crate::{
     plan::{GuardFact, Plan, restart::RestartWay, upgrade::UpgradeChoice},
 };
 
-/// The create page: the form with its faults, and the plan once there are none and a review was asked for.
+/// The page that creates an ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CreatePage {
-    /// What can be chosen from.
+    /// The available options.
     pub offer: CreateOffer,
-    /// What was typed.
     pub form: CreateForm,
-    /// What is wrong with it; empty on the first visit.
+    /// Empty on the first visit.
     pub faults: Vec<CreateFault>,
-    /// The review.
+    /// The plan to review.
     pub plan: Option<Plan>,
 }
 
-/// The page of a change of settings: the form with its faults, and the plan once there are none and a review was asked for.
+/// The page that changes ZooKeeper settings.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ConfigurePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// Where they stand, for people: `ConfigMap orders-start`; `None` where this panel does not change them.
+    /// The object that stores the settings, for display: `ConfigMap orders-start`. `None` if Menagerie can't change them.
     pub object: Option<String>,
-    /// As they stand.
+    /// The current values.
     pub settings: Vec<PresentSetting>,
-    /// What was typed.
     pub form: ConfigureForm,
-    /// What is wrong with it; empty on the first visit.
+    /// Empty on the first visit.
     pub faults: Vec<CreateFault>,
-    /// The review, or why there can be none.
+    /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
-    /// When they were read.
+    /// When the settings were read.
     pub read_at: Timestamp,
 }
 
-/// The page of a change of the pod template: the form with its faults, and the plan once there are none and a review was asked for.
+/// The page that changes the pod template.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PodTemplatePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// Where it stands; `None` where this panel does not change it.
+    /// The object that stores the template. `None` if Menagerie can't change it.
     pub object: Option<PodObject>,
-    /// As it stands.
+    /// The current values.
     pub fields: Vec<PresentPod>,
-    /// The volumes, which stay as they are.
+    /// The volumes, which this page doesn't change.
     pub volume: PresentVolume,
-    /// What was typed.
     pub form: PodForm,
-    /// What is wrong with it; empty on the first visit.
+    /// Empty on the first visit.
     pub faults: Vec<CreateFault>,
-    /// The review, or why there can be none.
+    /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
-    /// When it was read.
+    /// When the template was read.
     pub read_at: Timestamp,
 }
 
-/// The page of a restart: the plan of one way, and the others beside it.
+/// The restart page: the plan for the selected method, and the alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RestartPage {
-    /// Who runs the ensemble.
     pub driver: DriverKind,
-    /// What would be done.
     pub plan: Plan,
-    /// Every way that there could be, the panel's own first.
+    /// All restart methods, Menagerie's own first.
     pub ways: Vec<RestartWay>,
 }
 
-/// The page that asks for a version.
+/// The page for choosing the target version of an upgrade.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct UpgradePage {
-    /// The ensemble.
     pub name: EnsembleName,
-    /// The version that runs.
+    /// The running version.
     pub version: Option<String>,
-    /// What is offered, newest first.
+    /// The available versions, newest first.
     pub choices: Vec<UpgradeChoice>,
-    /// What stands in the way of any of them.
+    /// The guard that blocks every upgrade, if any.
     pub blocked_by: Option<GuardFact>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -1,5 +1,6 @@
-//! What stands in the pod template of an ensemble and people change: resources, heap, where its pods may run, what they are called, and how much
-//! they log. One table of what each is, where each way of running ensembles keeps it, and the checked changes that follow from what was typed.
+//! The editable fields of an ensemble's pod template: resources, heap, placement, labels, annotations and log level.
+//!
+//! Defines where each driver stores them, and turns form input into validated changes.
 
 mod asks;
 mod fault;
@@ -19,22 +20,21 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, PodKey, PodShape, Toleration, TolerationEffect};
 
-/// Values as they stand there, in their plain form; what is not set is not in it.
+/// The current values, normalised. Unset fields are absent.
 pub type PodValues = BTreeMap<PodKey, String>;
 
-/// One field of the pod template that shall have another value.
+/// A change to one pod template field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodChange {
-    /// The field.
     pub key: PodKey,
-    /// Its value as it stands; `None` where it is not set.
+    /// The current value. `None` if unset.
     pub before: Option<String>,
-    /// What it shall be; `None` where all of it goes.
+    /// The new value. `None` clears the field.
     pub after: Option<String>,
 }
 
 impl PodChange {
-    /// Lines that go, and lines that come; a value of one line is one of each.
+    /// Returns the removed lines and the added lines. A single-line value yields one of each.
     pub fn lines(&self) -> (Vec<&str>, Vec<&str>) {
         let before: Vec<&str> = self.before.iter().flat_map(|text| text.lines()).collect();
         let after: Vec<&str> = self.after.iter().flat_map(|text| text.lines()).collect();
@@ -43,7 +43,9 @@ impl PodChange {
         (gone, come)
     }
 
-    /// Whether values are already so. Of what consists of lines only those that change matter: Kubernetes adds tolerations of its own to each pod.
+    /// Returns whether `values` already reflect this change.
+    ///
+    /// Only the changed lines of a multi-line field count, because Kubernetes adds its own tolerations to each pod.
     pub fn is_in(&self, values: &PodValues) -> bool {
         let now = values.get(&self.key).map(String::as_str).unwrap_or_default();
         if !self.key.has_lines() {
@@ -54,34 +56,32 @@ impl PodChange {
         come.iter().all(|line| there.contains(line)) && !gone.iter().any(|line| there.contains(line))
     }
 
-    /// Whether the value is still the one that was there when the change was planned.
+    /// Returns whether the value is the same as when the change was planned.
     pub fn is_untouched(&self, values: &PodValues) -> bool {
         values.get(&self.key) == self.before.as_ref()
     }
 }
 
-/// A field as it stands in an ensemble.
+/// A pod template field and its current value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PresentPod {
-    /// The field.
     pub key: PodKey,
-    /// Its value; `None` where it is not set.
+    /// `None` if unset.
     pub value: Option<String>,
-    /// Why it cannot be changed here.
+    /// The reason that the field is read-only, if it is.
     pub refused: Option<Refusal>,
 }
 
-/// What cannot be changed once the volumes are there.
+/// The volume properties, which can't be changed once the volumes exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PresentVolume {
-    /// The size of each, where all have the same; for example `10Gi`.
+    /// The size of each volume if all are equal, such as `10Gi`.
     pub size: Option<String>,
-    /// The StorageClass.
     pub storage_class: Option<String>,
 }
 
 impl PresentPod {
-    /// All fields, in the order of the form, as they stand in a home. `refused` are those that this one ensemble cannot have changed.
+    /// Returns all fields in form order. `refused` lists the fields that are read-only for this particular ensemble.
     pub fn all(home: PodHome, values: &PodValues, refused: &[(PodKey, Refusal)]) -> Vec<PresentPod> {
         let present = |key: PodKey| PresentPod {
             key,

@@ -1,5 +1,6 @@
-//! The settings of ZooKeeper that people change: one table of what each is, where each way of running ensembles keeps them, and the checked
-//! changes that follow from what a person typed.
+//! The editable ZooKeeper settings.
+//!
+//! Defines each setting and where each driver stores it, and turns form input into validated changes.
 
 mod fault;
 mod form;
@@ -16,66 +17,65 @@ pub use home::{SettingsHome, SettingsObject};
 use serde::{Deserialize, Serialize};
 pub use table::{Setting, SettingKey, SettingUnit};
 
-/// Values as they stand there, by their setting; what is not set is not in it.
+/// The current values. Unset settings are absent.
 pub type Values = BTreeMap<SettingKey, String>;
 
-/// One setting that shall have another value.
+/// A change to one setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettingChange {
-    /// The setting.
     pub key: SettingKey,
-    /// Its value as it stands; `None` where it is not set.
+    /// The current value. `None` if unset.
     pub before: Option<String>,
-    /// What it shall be; `None` for the default.
+    /// The new value. `None` restores the default.
     pub after: Option<String>,
 }
 
 impl SettingChange {
-    /// Whether the values are already so. Operators are told the default itself, as what is taken away there stays as it was.
+    /// Returns whether `values` already reflect this change.
     pub fn is_in(&self, values: &Values, home: SettingsHome) -> bool {
         let wanted = self.wanted(home).map(|value| self.key.tidy(value));
         values.get(&self.key).map(|value| self.key.tidy(value)) == wanted
     }
 
-    /// Whether the value is still the one that was there when the change was planned.
+    /// Returns whether the value is the same as when the change was planned.
     pub fn is_untouched(&self, values: &Values) -> bool {
         values.get(&self.key) == self.before.as_ref()
     }
 
-    /// What is written; `None` where the line is taken away.
+    /// Returns the value to write, or `None` to remove the line.
+    ///
+    /// Operators get the default explicitly, because they keep the old value if a field is removed.
     pub fn wanted(&self, home: SettingsHome) -> Option<&str> {
         let default = if home == SettingsHome::ConfigMap { None } else { home.default(self.key) };
         self.after.as_deref().or(default)
     }
 }
 
-/// A setting as it stands in an ensemble.
+/// A setting and its current value in an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PresentSetting {
-    /// The setting.
     pub key: SettingKey,
-    /// Its value; `None` where it is not set.
+    /// `None` if unset.
     pub value: Option<String>,
-    /// What counts while it is not set; `None` where members do not start without it.
+    /// `None` if members can't start without a value.
     pub default: Option<String>,
-    /// The least and the most that is taken; `None` for text.
+    /// The minimum and maximum. `None` for text.
     pub bounds: Option<(u32, u32)>,
-    /// What becomes of a change.
     pub effect: SettingEffect,
 }
 
-/// What becomes of a change.
+/// How a change to a setting takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SettingEffect {
-    /// A member reads it when it starts.
+    /// Members read the setting at startup.
     Restart,
-    /// Whoever runs the ensemble does not pass it on.
+    /// The ensemble's owner doesn't pass the setting on.
     Ignored,
 }
 
 impl PresentSetting {
-    /// All settings, in the order of the table, as they stand in a home.
+    /// Returns all settings that apply to `source`, in table order.
     pub fn all(home: SettingsHome, values: &Values) -> Vec<PresentSetting> {
         let present = |key: SettingKey| PresentSetting {
             key,

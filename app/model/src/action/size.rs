@@ -1,29 +1,28 @@
-//! Which numbers of voters may be asked for, and what is wrong with the others. It knows no present size.
+//! Validates a requested number of voters, regardless of the current size.
 
 use serde::{Deserialize, Serialize};
 
-/// The sizes on offer. Every write waits for a majority, so more voters make writes slower, not safer.
+/// The allowed sizes. Every write waits for a majority, so more voters make writes slower, not safer.
 pub const SIZES: [u16; 5] = [1, 3, 5, 7, 9];
 const MOST: u16 = SIZES[SIZES.len() - 1];
 
-/// What is wrong with a number of voters.
+/// The reason that a number of voters is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SizeFault {
-    /// Not a number of voters at all.
     NotANumber,
     /// Zero or below.
     TooFew,
     /// More than nine.
     TooMany,
-    /// An even number survives no more than one less.
+    /// An even number tolerates no more failures than the odd number below it.
     Even,
-    /// It has that many already.
+    /// The ensemble already has this size.
     Same,
 }
 
 impl SizeFault {
-    /// What is wrong with this number, if anything.
+    /// Returns the error for this number of voters, if any.
     pub const fn of(voters: u16) -> Option<SizeFault> {
         match voters {
             0 => Some(SizeFault::TooFew),
@@ -33,7 +32,7 @@ impl SizeFault {
         }
     }
 
-    /// Reads a number of voters as a person types it.
+    /// Parses and validates a number of voters from user input.
     pub fn check(typed: &str) -> Result<u16, SizeFault> {
         let typed = typed.trim();
         let digits = typed.strip_prefix(['-', '+']).unwrap_or(typed);
@@ -43,7 +42,7 @@ impl SizeFault {
         if typed.starts_with('-') {
             return Err(SizeFault::TooFew);
         }
-        // Digits that do not fit are simply too many.
+        // A number that overflows counts as too many.
         let voters = digits.parse().unwrap_or(u16::MAX);
         Self::of(voters).map_or(Ok(voters), Err)
     }

@@ -1,4 +1,4 @@
-//! The pages of alerts: what fires, by which rules, and who is told.
+//! Data of the alerts, rules and receivers pages.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,99 +9,88 @@ use crate::{
     kubernetes::selector::Selector,
 };
 
-/// What fires, what is muted, and what has ended.
+/// The firing alerts, the mutes and the resolved alerts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AlertsPage {
     /// The most urgent first.
     pub firing: Vec<AlertRow>,
-    /// How many more fire than are listed.
+    /// Number of firing alerts that aren't listed.
     pub more: u32,
-    /// Each with whether whoever looks may end it.
+    /// Each mute, with whether the viewer can end it.
     pub mutes: Vec<(Mute, bool)>,
-    /// The newest first; nothing without Postgres.
+    /// Newest first. `None` if Postgres is unavailable.
     pub resolved: Option<Vec<Alert>>,
-    /// What all pages of alerts have.
     pub frame: AlertsFrame,
 }
 
-/// An alert that fires.
+/// A firing alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AlertRow {
-    /// The alert.
     pub alert: Alert,
-    /// Until when it is muted.
     pub muted_until: Option<Timestamp>,
-    /// Whether whoever looks may acknowledge and mute it.
+    /// Whether the viewer can acknowledge and mute the alert.
     pub can_change: bool,
 }
 
-/// What all pages of alerts have.
+/// The data shared by all alert pages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AlertsFrame {
     /// Whether rules are evaluated at all.
     pub is_enabled: bool,
-    /// Whether anybody is told.
     pub has_receivers: bool,
-    /// Whether whoever looks may see who.
     pub can_see_receivers: bool,
-    /// Where they may mute and set thresholds; empty where nowhere.
+    /// The scopes in which the viewer can mute alerts and set thresholds.
     pub scopes: Vec<String>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
-/// The rules.
+/// The alert rules and their thresholds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RulesPage {
-    /// As they are applied in the part that was asked for.
+    /// The rules as they apply in the requested scope.
     pub rules: Vec<RuleRow>,
-    /// Whether that is one ensemble, which then has values.
+    /// Whether the scope is a single ensemble, in which case the rows have current values.
     pub has_values: bool,
-    /// Each with whether whoever looks may remove it.
+    /// Each threshold, with whether the viewer can remove it.
     pub thresholds: Vec<(Threshold, bool)>,
-    /// What all pages of alerts have.
     pub frame: AlertsFrame,
 }
 
-/// One rule.
+/// A row of the rules page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RuleRow {
-    /// Which.
     pub rule: Rule,
-    /// How it is applied.
     pub in_force: InForce,
-    /// The worst member's value now.
+    /// The worst member's current value.
     pub value: Option<u32>,
-    /// Whether its number needs a Prometheus, and there is none.
+    /// Whether the rule's metric needs Prometheus and none is configured.
     pub lacks_source: bool,
-    /// How many of its alerts fire.
+    /// Number of firing alerts for this rule.
     pub firing: u32,
 }
 
-/// Who is told.
+/// The configured receivers and the recent deliveries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiversPage {
-    /// As configured.
     pub receivers: Vec<Receiver>,
     /// The newest first.
     pub deliveries: Vec<Delivery>,
-    /// What all pages of alerts have.
     pub frame: AlertsFrame,
 }
 
 /// A receiver, without its address and its secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receiver {
-    /// Its name.
     pub name: String,
     /// As in the configuration.
     pub kind: String,
-    /// Of which parts of the fleet it hears.
+    /// The scopes whose alerts are sent to this receiver.
     pub ensembles: Vec<Scope>,
-    /// Of which ensembles in them.
+    /// The selector for ensembles within those scopes.
     pub labels: Selector,
-    /// The least that it hears of.
+    /// The minimum severity that is sent.
     pub severity: Severity,
-    /// When warnings wait: `22:00–07:00 Europe/Berlin`.
+    /// Quiet hours, during which warnings are deferred: `22:00–07:00 Europe/Berlin`.
     pub quiet: Option<String>,
 }

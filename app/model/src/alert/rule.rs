@@ -1,10 +1,12 @@
-//! The rules, with what holds where nobody set anything else. Those of OpenSaola's package keep its limits and durations.
+//! The alert rules and their defaults. Rules taken from the OpenSaola package keep its limits and durations.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ensemble::gauge::Gauge;
 
-/// What can fire. Of the first five, the worse one speaks for the others.
+/// An alert rule. Among the first five, the most severe supersedes the others.
+///
+/// The variant names are public, because [`Rule::alert_name`] is derived from them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
@@ -32,19 +34,19 @@ pub enum Rule {
     Database,
 }
 
-/// How urgent, the most first.
+/// The urgency of an alert, most urgent first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Severity {
-    /// Worth waking somebody.
+    /// Urgent enough to wake the on-call engineer.
     Critical,
-    /// It can wait for the morning.
+    /// Can wait until the morning.
     #[default]
     Warning,
 }
 
 impl Severity {
-    /// The word for programs.
+    /// Returns the machine-readable key.
     pub const fn key(self) -> &'static str {
         match self {
             Self::Critical => "critical",
@@ -54,7 +56,7 @@ impl Severity {
 }
 
 impl Rule {
-    /// All of them, in their order.
+    /// All rules, in declaration order.
     pub const ALL: [Self; 21] = [
         Self::NoQuorum,
         Self::AtRisk,
@@ -79,7 +81,7 @@ impl Rule {
         Self::Database,
     ];
 
-    /// Its word, how urgent it is, the seconds for which it must hold, and its number with the limit.
+    /// Returns the key, the severity, the seconds that the condition must hold, and the gauge with its limit.
     const fn row(self) -> (&'static str, Severity, u32, Option<(Gauge, u32)>) {
         use Severity::{Critical, Warning};
         match self {
@@ -107,47 +109,45 @@ impl Rule {
         }
     }
 
-    /// The word in addresses, messages and the database.
+    /// Returns the key used in URLs, notifications and the database.
     pub const fn key(self) -> &'static str {
         self.row().0
     }
 
-    /// Its name in Prometheus and Alertmanager: `ZooKeeperNoQuorum`.
+    /// Returns the name in Prometheus and Alertmanager, such as `ZooKeeperNoQuorum`.
     pub fn alert_name(self) -> String {
         format!("{}{self:?}", if self.is_of_ensemble() { "ZooKeeper" } else { "Menagerie" })
     }
 
-    /// The rule with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|rule| rule.key() == key)
     }
 
-    /// How urgent it is.
     pub const fn severity(self) -> Severity {
         self.row().1
     }
 
-    /// Seconds for which it must hold.
+    /// Returns how many seconds the condition must hold by default.
     pub const fn for_s(self) -> u32 {
         self.row().2
     }
 
-    /// The number that it watches.
+    /// Returns the metric that the rule watches.
     pub fn gauge(self) -> Option<Gauge> {
         self.row().3.map(|(gauge, _)| gauge)
     }
 
-    /// The limit of that number.
+    /// Returns the default limit for the rule's metric.
     pub fn limit(self) -> Option<u32> {
         self.row().3.map(|(_, limit)| limit)
     }
 
-    /// Whether it is about the verdict.
+    /// Returns whether the rule concerns the health verdict.
     pub fn is_of_health(self) -> bool {
         self <= Self::Unreachable
     }
 
-    /// Whether it is about one ensemble, and not a cluster or Menagerie itself.
+    /// Returns whether the rule concerns one ensemble, rather than a cluster or Menagerie itself.
     pub fn is_of_ensemble(self) -> bool {
         self < Self::ClusterSilent
     }

@@ -1,4 +1,4 @@
-//! Other limits and durations for a part of the fleet.
+//! Overrides of a rule's limit and duration for part of the fleet.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,36 +8,33 @@ use crate::{
     kubernetes::selector::{Labels, Selector},
 };
 
-/// A rule as it is applied.
+/// The parameters that a rule is evaluated with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InForce {
-    /// Where the rule has a number.
+    /// `None` if the rule has no metric.
     pub limit: Option<u32>,
-    /// Seconds for which it must hold.
+    /// Seconds that the condition must hold.
     pub for_s: u32,
-    /// Whether it never fires.
+    /// Whether the rule is disabled.
     pub is_off: bool,
 }
 
-/// What somebody set.
+/// A user's override of a rule's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Threshold {
-    /// Its id; they sort by age.
+    /// IDs sort by creation time.
     pub id: String,
-    /// Where.
     pub on: Scope,
     /// For ensembles with these labels.
     pub labels: Selector,
-    /// Of which rule.
     pub rule: Rule,
-    /// What counts there.
     pub set: InForce,
-    /// Who set it.
+    /// The user who set the threshold.
     pub by: String,
 }
 
 impl Rule {
-    /// How it is applied somewhere. The narrowest scope decides, of equals one with labels, then the newest.
+    /// Returns the settings that apply in `scope`. The narrowest scope wins, then a threshold with labels, then the newest.
     pub fn in_force(self, thresholds: &[Threshold], on: &Scope, labels: &Labels) -> InForce {
         let meant = thresholds.iter().filter(|one| one.rule == self && one.on.contains(on) && one.labels.selects(labels));
         let narrowest = meant.max_by_key(|one| (one.on.parts().iter().flatten().count(), !one.labels.is_empty(), &one.id));
@@ -45,20 +42,19 @@ impl Rule {
     }
 }
 
-/// What is typed for one.
+/// The form that creates a threshold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ThresholdForm {
-    /// Where.
     pub scope: String,
-    /// A selector.
+    /// A label selector.
     pub labels: String,
-    /// A rule's word.
+    /// The key of a rule.
     pub rule: String,
-    /// Empty for the rule's own.
+    /// Empty for the rule's default.
     pub limit: String,
-    /// The same.
+    /// Empty for the rule's default.
     pub seconds: String,
-    /// Anything turns the rule off.
+    /// Any non-empty value disables the rule.
     pub off: String,
 }

@@ -1,24 +1,24 @@
-//! What an event was about where that is no ensemble: read from the state that it recorded.
+//! Extracts an audit event's target from its recorded state, for targets other than ensembles.
 
 use serde_json::Value;
 
 use super::AuditEvent;
 use crate::access::Binding;
 
-/// The words by which recorded states name what was changed, the narrowest first.
+/// The JSON keys that name the target in a recorded state, most specific first.
 const SUBJECTS: [&str; 10] = ["znode", "token", "group", "account", "credential", "operator", "package", "alerts", "receiver", "link"];
 
-/// A znode, an account, a token, a group, a credential, an operator, a package, alerts, a receiver or a link, with the role that it was given or lost.
+/// The target of an audit event, such as a znode, an account, a token or a package.
 #[derive(Clone, Debug, PartialEq)]
 pub struct About {
-    /// Its name.
+    /// The target's name.
     pub subject: String,
-    /// The role with its scope.
+    /// The binding that was granted or removed.
     pub binding: Option<Binding>,
 }
 
 impl AuditEvent {
-    /// What it was about, as far as that was recorded.
+    /// Returns the event's target, if one was recorded.
     pub fn about(&self) -> Option<About> {
         let state: Value = serde_json::from_str(self.after.as_deref().or(self.before.as_deref())?).ok()?;
         let subject = SUBJECTS.iter().find_map(|word| state.get(*word)?.as_str())?.to_owned();

@@ -1,4 +1,4 @@
-//! An ensemble's backups, and what can be done with them.
+//! Data of an ensemble's backups page.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,29 +7,28 @@ use crate::{
     backup::{Backup, BackupState, Restore},
 };
 
-/// The page.
+/// An ensemble's backups and restores, and the actions available to the viewer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BackupsPage {
-    /// The ensemble, which may be gone.
+    /// The ensemble, which might no longer exist.
     pub ensemble: EnsembleName,
-    /// Hours between two, and how many are kept; nothing where none are made.
+    /// The interval in hours and the number of backups retained. `None` if no backups are scheduled.
     pub schedule: Option<(u16, u16)>,
     /// Newest first.
     pub backups: Vec<Backup>,
-    /// Newest first, each with the address for clients of the ensemble that it went into.
+    /// Newest first, each with the client address of its target ensemble.
     pub restores: Vec<(Restore, Option<String>)>,
-    /// Whether whoever looks may make, download and restore them.
+    /// Whether the viewer can create, download and restore backups.
     pub can_manage: bool,
-    /// Ensembles that look empty, and that they administer.
+    /// Possible restore targets: ensembles that appear empty and that the viewer administers.
     pub targets: Vec<String>,
     /// Whether a member may be able to write a snapshot.
     pub has_snapshots: bool,
-    /// When this was read.
     pub read_at: Timestamp,
 }
 
 impl BackupsPage {
-    /// Whether it will be different in a moment.
+    /// Returns whether a backup or a restore is running.
     pub fn is_busy(&self) -> bool {
         let restores = self.restores.iter().map(|(restore, _)| &restore.state);
         self.backups.iter().map(|backup| &backup.state).chain(restores).any(|state| *state == BackupState::Running)

@@ -1,13 +1,13 @@
-//! Clients of an ensemble: who is connected, from which pod, and which znodes would go with them.
+//! An ensemble's clients: their sessions, pods and ephemeral znodes.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Timestamp, znode::ZnodePath};
 
-/// A session of a client, as the member tells it that it is connected to.
+/// A client session, as reported by the member that it is connected to.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ClientSession {
-    /// Its id, as hex.
+    /// The session ID in hex.
     pub session: String,
     /// The pod of the member.
     pub member: String,
@@ -15,51 +15,48 @@ pub struct ClientSession {
     pub address: String,
     /// How long the session outlives its client.
     pub timeout_ms: u32,
-    /// Since when it is connected; nothing where the member does not tell.
+    /// When the client connected. `None` if the member doesn't report it.
     pub since: Option<Timestamp>,
-    /// Requests since then.
+    /// Number of requests on this connection.
     pub requests: u64,
-    /// Requests that wait.
+    /// Number of queued requests.
     pub outstanding: u64,
-    /// Average time of an answer.
+    /// Average response time.
     pub latency_ms: f64,
-    /// Watches on data, as far as their znodes may be seen; nothing where the member does not tell, or has too many to list.
+    /// Number of data watches on znodes that the viewer can see. `None` if the member doesn't report watches or has too many to list.
     pub watches: Option<u64>,
-    /// Ephemeral znodes, as far as they may be seen.
+    /// The session's ephemeral znodes that the viewer can see.
     pub znodes: Vec<ZnodePath>,
-    /// The pod that has the address; nothing where Kubernetes knows none, as behind a proxy or on the network of a node.
+    /// The pod with the client's address. `None` if there is none, as with a proxy or the host network.
     pub pod: Option<ClientPod>,
 }
 
 /// A pod that a client runs in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientPod {
-    /// Its namespace.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// Where it runs.
     pub node: Option<String>,
-    /// What makes it anew, like `StatefulSet kafka`.
+    /// The pod's controller, such as `StatefulSet kafka`.
     pub workload: Option<String>,
 }
 
 impl ClientSession {
-    /// The address without its port.
+    /// Returns the address without its port.
     pub fn host(&self) -> &str {
         self.address.rsplit_once(':').map_or(self.address.as_str(), |(host, _)| host.trim_matches(['[', ']']))
     }
 }
 
-/// Everybody who is connected to an ensemble.
+/// All client sessions of an ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Clients {
-    /// Those with most requests first.
+    /// Sorted by number of requests, descending.
     pub sessions: Vec<ClientSession>,
-    /// Members that did not tell theirs.
+    /// Members that didn't report their sessions.
     pub silent: Vec<String>,
-    /// Connections that a member takes from one address; 0 is no limit, and nothing is not known.
+    /// A member's connection limit per address. 0 means unlimited, `None` unknown.
     pub most_per_address: Option<u32>,
-    /// When they were asked.
+    /// When the members were queried.
     pub at: Timestamp,
 }

@@ -1,11 +1,11 @@
-//! How an ensemble is run: which driver reads it, the chain of objects that own it, and how its size is changed. The states that operators
-//! are known to get stuck in stand in `owner_trouble`.
+//! How an ensemble is managed: its driver, its chain of owner objects and its scaling method. See `operator_problem` for the states that
+//! operators get stuck in.
 
 use serde::{Deserialize, Serialize};
 
 use crate::Timestamp;
 
-/// Which way of running ensembles an ensemble follows: that of the top-most object that a driver knows.
+/// The driver of an ensemble, determined by the topmost owner object that a driver recognises.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DriverKind {
@@ -18,19 +18,19 @@ pub enum DriverKind {
     /// A plain StatefulSet.
     #[default]
     StatefulSet,
-    /// Owned by a controller that no driver knows: shown, never acted on.
+    /// Owned by an unsupported controller. Displayed, but never modified.
     Foreign,
 }
 
 impl DriverKind {
-    /// Those by which this panel makes new ensembles, its own first.
+    /// The drivers that can create ensembles, Menagerie's own first.
     pub const MADE: [DriverKind; 4] = [DriverKind::StatefulSet, DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable];
 
-    /// All of them, the top-most layers first: of two objects of one name the earlier has the plain name.
+    /// All drivers, topmost layer first. If two objects share a name, the one with the earlier driver keeps the unqualified name.
     pub const ALL: [DriverKind; 5] =
         [DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable, DriverKind::StatefulSet, DriverKind::Foreign];
 
-    /// The word in URLs.
+    /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             DriverKind::OpenSaola => "open_saola",
@@ -41,22 +41,22 @@ impl DriverKind {
         }
     }
 
-    /// Whether a member asks for its vote by a session of its own before its pod is Ready, as the start script of pravega's images does.
+    /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as the start script of the pravega images
+    /// does.
     pub const fn members_take_their_vote(self) -> bool {
         matches!(self, DriverKind::Pravega | DriverKind::OpenSaola)
     }
 
-    /// The name of an ensemble whose object shares its name with one of an earlier kind: `~` stands in no name of Kubernetes.
+    /// Returns the ensemble name for an object that shares its name with one of an earlier driver. Kubernetes names can't contain `~`.
     pub fn set_apart(self, name: &str) -> String {
         format!("{name}~{}", self.key())
     }
 
-    /// Every name that an object of this name may have as an ensemble.
+    /// Returns every ensemble name that an object called `name` could have.
     pub fn names_from(name: &str) -> impl Iterator<Item = String> {
         std::iter::once(name.to_owned()).chain(Self::ALL.into_iter().map(move |kind| kind.set_apart(name)))
     }
 
-    /// The driver with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.key() == key)
     }
@@ -66,94 +66,86 @@ impl DriverKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Layout {
-    /// Made by this panel: members join as observers and `reconfig` changes the voters.
+    /// Created by Menagerie: members join as observers and `reconfig` changes the voters.
     Menagerie,
-    /// The owner's number is written, and its operator makes the members join and leave.
+    /// Menagerie sets the owner's replica count, and the operator adds or removes members.
     Operator,
-    /// Anything else. `spec.replicas` alone does not change the members' lists.
+    /// Anything else. Changing `spec.replicas` alone doesn't update the members' server lists.
     Other,
 }
 
-/// What of an ensemble's StatefulSets decides how members join and leave.
+/// The StatefulSet properties that determine how members join and leave.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Membership {
-    /// The seconds that a pod has to stop, as its template says.
+    /// The termination grace period in the pod template, in seconds.
     pub grace_s: Option<u32>,
-    /// Whether its pods are restarted when the list of servers that they read changes (Stackable's restarter).
+    /// Whether pods are restarted when their server list changes, as Stackable's restarter does.
     pub lists_are_read: bool,
 }
 
-/// The number of members that an owner declares, and where it stands.
+/// The member count that an owner object declares, and the field that stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OwnerSize {
-    /// The driver that knows the object.
     pub driver: DriverKind,
-    /// The object's kind and name, for people: `ZookeeperCluster zk-orders`.
+    /// The object's kind and name for display: `ZookeeperCluster zk-orders`.
     pub object: String,
     /// The object's name.
     pub name: String,
-    /// The keys that lead to the number: `spec`, `replicas`.
+    /// The path to the field: `spec`, `replicas`.
     pub path: Vec<String>,
-    /// The number; `None` where the object leaves it to a default or to an autoscaler.
+    /// `None` if the object leaves the count to a default or an autoscaler.
     pub declared: Option<u16>,
-    /// Fewer than this is never written.
+    /// The smallest count that Menagerie writes.
     pub least: u16,
-    /// More than this is never written.
+    /// The largest count that Menagerie writes.
     pub most: u16,
 }
 
-/// Why Kubernetes does not replace all pods of a StatefulSet one after the other by itself when its template changes.
+/// The reason that a template change wouldn't make Kubernetes replace all of a StatefulSet's pods one at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RolloutHold {
-    /// `updateStrategy: OnDelete`: it replaces none.
+    /// `updateStrategy: OnDelete` replaces no pods.
     OnDelete,
-    /// A `partition`: it replaces none below this ordinal.
+    /// A `partition` excludes the pods below this ordinal.
     Partition { from: u16 },
-    /// `maxUnavailable`: it takes more than one away at once.
+    /// `maxUnavailable` allows several pods to be down at once.
     Several { at_once: String },
-    /// No readiness probe: it takes the next one away as soon as the one before runs, all of them within seconds.
+    /// Each pod is removed as soon as the previous one runs, so all are replaced within seconds.
     NotAwaited,
 }
 
-/// One object of the chain that ends at the StatefulSets, as it describes itself. What it says is evidence, never the verdict.
+/// An object in the owner chain that ends at the StatefulSets. Its self-reported status is evidence, never the verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Layer {
-    /// Its kind.
     pub kind: String,
-    /// Its API group and version.
     pub api_version: String,
-    /// Its name.
     pub name: String,
-    /// Whether the panel reads it; what an owner reference names and nobody watches is only named.
+    /// Whether Menagerie reads the object. If not, only the owner reference is known.
     pub known: bool,
-    /// What it says of itself in a word or two, in its own words: `Available`, `3 of 3 ready`.
+    /// The object's own status in brief: `Available`, `3 of 3 ready`.
     pub says: Option<String>,
-    /// Members that it declares.
+    /// The declared member count.
     pub replicas: Option<u16>,
-    /// Whether its controller has not yet acted on its newest generation, where it tells.
+    /// Whether the status shows that the controller hasn't observed the latest generation.
     pub behind: bool,
-    /// Since when it is being deleted.
     pub deleting_since: Option<Timestamp>,
-    /// Its conditions, in its own words.
     pub conditions: Vec<LayerCondition>,
 }
 
-/// A condition of an object's status, as it stands there.
+/// A status condition of an object, verbatim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LayerCondition {
-    /// Its type.
+    /// The condition's `type`.
     pub kind: String,
     /// `True`, `False` or `Unknown`.
     pub status: String,
-    /// Its reason.
     pub reason: Option<String>,
-    /// Its message.
     pub message: Option<String>,
 }
 
 impl Layer {
-    /// An owner that is only named.
+    /// Creates a layer for an owner that is known only from a reference.
     pub fn named(kind: &str, api_version: &str, name: &str) -> Self {
         Self {
             kind: kind.to_owned(),

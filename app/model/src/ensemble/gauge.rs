@@ -1,8 +1,8 @@
-//! The numbers of a member that people alert on. Alerts, forecasts and `/metrics` all read them here.
+//! The member metrics that users alert on. This is their single source for alerts, forecasts and `/metrics`.
 
 use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY};
 
-/// What is measured.
+/// A member metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gauge {
     Serving,
@@ -24,7 +24,7 @@ pub enum Gauge {
     ClockOffset,
 }
 
-/// In what people read and type it.
+/// The unit in which a gauge is displayed and entered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
     Count,
@@ -35,7 +35,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// A value as Prometheus has it: in seconds, or as a ratio.
+    /// Converts a value to its Prometheus base unit: seconds or a ratio.
     pub fn in_base(self, value: f64) -> f64 {
         match self {
             Self::Count | Self::Seconds => value,
@@ -47,7 +47,6 @@ impl Unit {
 }
 
 impl Gauge {
-    /// All of them.
     pub const ALL: [Self; 17] = [
         Self::Serving,
         Self::AnswerAge,
@@ -68,7 +67,6 @@ impl Gauge {
         Self::ClockOffset,
     ];
 
-    /// Its unit.
     pub const fn unit(self) -> Unit {
         match self {
             Self::Serving | Self::Outstanding | Self::PendingSyncs | Self::Lag | Self::Connections => Unit::Count,
@@ -81,17 +79,16 @@ impl Gauge {
         }
     }
 
-    /// Whether less is worse.
     pub const fn runs_out(self) -> bool {
         matches!(self, Self::VolumeLeft | Self::CertificateLeft)
     }
 
-    /// Whether it comes from Prometheus.
+    /// Returns whether the value comes from Prometheus.
     pub const fn needs_prometheus(self) -> bool {
         matches!(self, Self::Volume | Self::Cpu | Self::Memory | Self::VolumeLeft)
     }
 
-    /// Its value now; nothing where that is not known.
+    /// Returns the member's current value, if known.
     pub fn read(self, member: &Member, now: Timestamp) -> Option<f64> {
         let (srvr, survey) = (member.fresh().map(|seen| &seen.value), &member.survey);
         let mntr = srvr.and(member.mntr.as_ref()).map(|seen| &seen.value);
@@ -118,18 +115,18 @@ impl Gauge {
         })
     }
 
-    /// The member with the worst value, and that value.
+    /// Returns the member with the worst value, and that value.
     pub fn worst<'a>(self, members: impl IntoIterator<Item = &'a Member>, now: Timestamp) -> Option<(&'a Member, f64)> {
         let values = members.into_iter().filter_map(|member| Some((member, self.read(member, now)?)));
         values.reduce(|worst, next| if self.is_beyond(next.1, worst.1) { next } else { worst })
     }
 
-    /// A value as it is shown: rounded towards the worse, so that one beyond its limit never reads as the limit.
+    /// Rounds a value for display. Rounds towards worse, so that a value past its limit never appears equal to it.
     pub fn whole(self, value: f64) -> u32 {
         (if self.runs_out() { value.floor() } else { value.ceil() }) as u32
     }
 
-    /// Whether a value is worse than a limit.
+    /// Returns whether `value` is worse than `limit`.
     pub fn is_beyond(self, value: f64, limit: f64) -> bool {
         if self.runs_out() { value < limit } else { value > limit }
     }

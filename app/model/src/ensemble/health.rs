@@ -1,30 +1,30 @@
-//! The verdict's one word. Unknown is an answer; Ready in Kubernetes is not one.
+//! The health level of a verdict. Unknown is a valid result, and pod readiness never counts as health.
 
 use serde::{Deserialize, Serialize};
 
-/// How an ensemble is, worst first. The order is the order of the fleet page.
+/// The health of an ensemble, worst first. The fleet page sorts in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Health {
     /// No leader with a majority: writes are refused.
     NoQuorum,
-    /// Serves, and the next loss of a voter stops writes although fewer are serving than there should be.
+    /// Serving with fewer voters than intended. Losing one more stops writes.
     AtRisk,
-    /// Serves and survives a loss, but not everything is as it should be.
+    /// Serving and able to tolerate a failure, but with problems.
     Degraded,
-    /// The members could not be asked.
+    /// The members couldn't be polled.
     Unknown,
-    /// Every voter serves.
+    /// Every voter is serving.
     Serves,
     /// Scaled to zero on purpose.
     Stopped,
 }
 
 impl Health {
-    /// All of them, worst first.
+    /// All levels, worst first.
     pub const ALL: [Health; 6] = [Health::NoQuorum, Health::AtRisk, Health::Degraded, Health::Unknown, Health::Serves, Health::Stopped];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             Health::NoQuorum => "no_quorum",
@@ -36,12 +36,10 @@ impl Health {
         }
     }
 
-    /// The health with that word in URLs.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|h| h.key() == key)
     }
 
-    /// Whether a person should look.
     pub const fn needs_attention(self) -> bool {
         matches!(self, Health::NoQuorum | Health::AtRisk | Health::Degraded | Health::Unknown)
     }

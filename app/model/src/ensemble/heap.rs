@@ -1,8 +1,8 @@
-//! Data against the heap that holds it. A server keeps the whole tree in memory, but counts only paths and data as its size.
+//! Compares an ensemble's data size with its heap. A server keeps the entire tree in memory, but reports only the size of paths and data.
 
-/// A heap has room while it is so many times the data.
+/// The ratio of heap to data that leaves enough headroom.
 const ROOM: u64 = 3;
-/// With less than so many times the data, the next snapshot or restart may take more memory than there is.
+/// Below this ratio of heap to data, the next snapshot or restart can run out of memory.
 const LITTLE: u64 = 2;
 const MIB: u64 = 1024 * 1024;
 
@@ -14,13 +14,13 @@ pub const fn tree_size(data_size: u64, znodes: u64) -> u64 {
     data_size.saturating_add(znodes.saturating_mul(BYTES_PER_ZNODE))
 }
 
-/// The data in MiB, where it takes more than a third of the heap.
+/// Returns the data size in MiB if it exceeds a third of the heap.
 pub fn crowds(data: u64, heap_mb: u32) -> Option<u32> {
     let data_mb = u32::try_from(data / MIB).unwrap_or(u32::MAX);
     (data.saturating_mul(ROOM) > u64::from(heap_mb) * MIB).then_some(data_mb)
 }
 
-/// Whether the data takes more than half of the heap; both in MiB.
+/// Returns whether the data uses more than half of the heap. Both are in MiB.
 pub const fn is_half_full(data_mb: u32, heap_mb: u32) -> bool {
     data_mb as u64 * LITTLE > heap_mb as u64
 }

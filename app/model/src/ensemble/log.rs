@@ -1,10 +1,10 @@
-//! What members have logged.
+//! Entries of the members' logs.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{MyId, ServerFault, Timestamp};
 
-/// How serious an entry is.
+/// The severity of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LogLevel {
@@ -19,10 +19,10 @@ pub enum LogLevel {
 }
 
 impl LogLevel {
-    /// From the least serious on.
+    /// All levels, least severe first.
     pub const ALL: [Self; 4] = [Self::Debug, Self::Info, Self::Warn, Self::Error];
 
-    /// The word in addresses and answers.
+    /// Returns the key used in URLs and API responses.
     pub const fn key(self) -> &'static str {
         match self {
             Self::Debug => "debug",
@@ -33,10 +33,10 @@ impl LogLevel {
     }
 }
 
-/// A line of ZooKeeper whose meaning is known.
+/// A recognised ZooKeeper log message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum KnownLine {
-    /// Why the server does not serve.
+    /// The reason that the server isn't serving.
     Fault(ServerFault),
     /// An address has reached `maxClientCnxns`.
     TooManyConnections,
@@ -44,9 +44,9 @@ pub enum KnownLine {
     SlowFsync,
     /// A packet is above `jute.maxbuffer`.
     PacketTooLarge,
-    /// A client stayed silent beyond its timeout.
+    /// A client sent nothing for longer than its session timeout.
     SessionExpired,
-    /// The election port of another member does not answer.
+    /// Another member's election port is unreachable.
     PeerUnreachable,
     /// A client has seen later transactions than this server has.
     ClientAhead,
@@ -54,37 +54,33 @@ pub enum KnownLine {
     MajorityLost,
 }
 
-/// One line, with the stack trace below it.
+/// A log line with its stack trace, if any.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogEntry {
-    /// Nanoseconds since 1970, by the clock of its node. No two entries of a pod have the same.
+    /// Unix time in nanoseconds, by the node's clock. Unique per pod.
     pub at_ns: i64,
-    /// The member.
     pub myid: MyId,
-    /// Its pod.
     pub pod: String,
-    /// Whether the container before the last restart wrote it.
+    /// Whether the entry comes from the container before the last restart.
     pub previous: bool,
-    /// How serious.
     pub level: LogLevel,
-    /// As it was written, with secrets masked.
+    /// The original text, with secrets masked.
     pub text: String,
-    /// What it means.
+    /// The entry's meaning, if recognised.
     pub known: Option<KnownLine>,
 }
 
 impl LogEntry {
-    /// When.
     pub const fn at(&self) -> Timestamp {
         Timestamp::from_ms(self.at_ns / 1_000_000)
     }
 
-    /// What orders entries and tells them apart.
+    /// Returns the key that orders and identifies entries.
     pub fn key(&self) -> (i64, &str) {
         (self.at_ns, &self.pod)
     }
 
-    /// The text without what stands before the message in ZooKeeper's usual layouts: time, level and thread.
+    /// Returns the text without the prefix of ZooKeeper's usual log layouts: time, level and thread.
     pub fn message(&self) -> &str {
         let head = self.text.lines().next().unwrap_or_default();
         // The last field is `Class@line`.

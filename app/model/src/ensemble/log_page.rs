@@ -4,30 +4,29 @@ use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, ensemble::log::LogEntry};
 
-/// What the address asks for. An empty field leaves nothing out, except for `probes`.
+/// The URL parameters of the log page. An empty field filters nothing out, except for `probes`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LogQuery {
     /// One member's pod.
     pub pod: String,
-    /// The least level.
+    /// The minimum level.
     pub level: String,
-    /// What entries contain, in capitals or not.
+    /// A case-insensitive substring.
     pub text: String,
     /// `true` adds the lines that health checks cause.
     pub probes: String,
-    /// From this time on.
+    /// Inclusive start time.
     pub since: String,
-    /// Before this time.
+    /// Exclusive end time.
     pub before: String,
 }
 
 /// The newest entries that match.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogPage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// The pods of all its members.
+    /// The pods of all members.
     pub pods: Vec<String>,
     /// Newest first.
     pub entries: Vec<LogEntry>,
@@ -35,15 +34,14 @@ pub struct LogPage {
     pub has_older: bool,
     /// Pods whose log could not be read, each with the reason.
     pub unread: Vec<(String, String)>,
-    /// When.
     pub read_at: Timestamp,
 }
 
 impl LogPage {
-    /// Entries of a page.
+    /// Maximum number of entries per page.
     pub const SIZE: usize = 200;
 
-    /// Takes entries in. One that is there already is replaced: its stack trace may have grown.
+    /// Adds entries. An existing entry is replaced, because its stack trace might have grown.
     pub fn add(&mut self, mut entries: Vec<LogEntry>) {
         entries.append(&mut self.entries);
         entries.sort_by(|one, other| other.key().cmp(&one.key()));
@@ -53,7 +51,7 @@ impl LogPage {
         self.entries = entries;
     }
 
-    /// Takes in what was read later. While a log is missing the page stays as old as it was, so that its entries are asked for again.
+    /// Merges a newer page into this one. If any log was unreadable, `read_at` doesn't advance, so that its entries are requested again.
     pub fn join(&mut self, newer: Self) {
         self.add(newer.entries);
         self.has_older |= newer.has_older;
@@ -63,7 +61,7 @@ impl LogPage {
         }
     }
 
-    /// The `before` of the next page.
+    /// Returns the `before` parameter for the next page.
     pub fn older(&self) -> Option<String> {
         let last = self.entries.last().filter(|_| self.has_older)?;
         Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))

@@ -1,4 +1,4 @@
-//! One server of an ensemble: what it was told to be, what it says it is, what Kubernetes says of its pod, and when each was learnt.
+//! A member of an ensemble: its configured role, its reported state, the status of its pod, and when each was observed.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,18 +10,16 @@ use crate::{
 /// A server's id within its ensemble (`myid`, 1 to 255).
 pub type MyId = u8;
 
-/// A value with the moment and the source from which it was learnt.
+/// A value with the time and source of its observation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Seen<T> {
-    /// What was learnt.
     pub value: T,
-    /// When the answer was complete.
+    /// When the response was complete.
     pub at: Timestamp,
-    /// Who said it.
     pub from: Source,
 }
 
-/// Where a value was learnt.
+/// The source of an observation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
@@ -35,7 +33,7 @@ pub enum Source {
     Kubernetes,
 }
 
-/// Configured: votes or does not (`peerType`).
+/// A member's configured role (`peerType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerType {
@@ -45,7 +43,7 @@ pub enum PeerType {
     Observer,
 }
 
-/// What the member is doing, judged from its own answer first and from its pod second.
+/// A member's state, derived first from its own response and second from its pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MemberState {
@@ -57,28 +55,28 @@ pub enum MemberState {
     Observer,
     /// `Mode: standalone`: an ensemble of one without elections.
     Standalone,
-    /// `Mode: read-only`: cut off from the majority, still answers reads.
+    /// `Mode: read-only`: cut off from the majority, but still serving reads.
     ReadOnly,
-    /// Answers "not currently serving requests": looks for a leader or synchronises.
+    /// Responds with "not currently serving requests" while it looks for a leader or synchronises.
     NotServing,
-    /// The pod runs, but the port does not answer yet.
+    /// The pod is running, but the port doesn't respond yet.
     Starting,
-    /// There is no running pod, or the running one refuses.
+    /// There is no running pod, or it refuses connections.
     Down,
-    /// Nobody could ask it, and Kubernetes does not say it is down.
+    /// The member couldn't be polled, but Kubernetes doesn't report it as down.
     Unknown,
-    /// Not wanted now (scaled to zero).
+    /// Scaled to zero.
     Stopped,
 }
 
 impl MemberState {
-    /// Whether the member takes part in serving clients' writes.
+    /// Returns whether the member takes part in serving client writes.
     pub const fn serves(self) -> bool {
         matches!(self, MemberState::Leader | MemberState::Follower | MemberState::Observer | MemberState::Standalone)
     }
 }
 
-/// What `srvr` tells (every version from 3.4 on).
+/// The response to `srvr` (3.4 and newer).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Srvr {
     /// As printed before the first dash or comma, for example `3.9.4`.
@@ -91,13 +89,12 @@ pub struct Srvr {
     pub latency_max_ms: f64,
     /// Open client connections, the probe's own included.
     pub connections: u32,
-    /// Requests waiting.
+    /// Number of queued requests.
     pub outstanding: u64,
-    /// Znodes held.
     pub znodes: u64,
 }
 
-/// What `mntr` or the AdminServer's `monitor` adds. Absent keys are `None`: versions and metrics providers differ.
+/// The additional values from `mntr` or the AdminServer's `monitor`. Absent keys are `None`, because versions and metrics providers differ.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Mntr {
     /// `zk_peer_state` (3.6+), for example `following - broadcast`.
@@ -108,7 +105,7 @@ pub struct Mntr {
     pub synced_voters: Option<u16>,
     /// `zk_synced_non_voting_followers` (3.6+), leader only.
     pub synced_non_voting: Option<u16>,
-    /// `zk_digest_mismatches_count` (3.6+): transactions after which its tree was another one than the leader's.
+    /// `zk_digest_mismatches_count` (3.6+): transactions after which the tree differed from the leader's.
     #[serde(default)]
     pub digest_mismatches: Option<u64>,
     /// `zk_approximate_data_size` in bytes.
@@ -119,90 +116,86 @@ pub struct Mntr {
     pub ephemerals: Option<u64>,
     /// `zk_open_file_descriptor_count`.
     pub open_fds: Option<u64>,
-    /// For the history and for alerts, so pages don't carry it.
+    /// Only used for history and alerts, so it isn't sent to pages.
     #[serde(skip)]
     pub load: Load,
 }
 
-/// What a server's work costs.
+/// A server's load metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// `readlatency` and `updatelatency` together, since its start (3.6+).
+    /// The sum of `readlatency` and `updatelatency` since the server started (3.6+).
     pub requests: Option<Spent>,
     /// `fsynctime`.
     pub fsyncs: Option<Spent>,
-    /// Bytes of heap in use, where the Prometheus provider tells them.
+    /// Bytes of heap in use, if the Prometheus provider reports them.
     pub heap: Option<u64>,
     /// `zk_pending_syncs`, leader only.
     pub pending_syncs: Option<u64>,
     /// `zk_max_file_descriptor_count`.
     pub most_fds: Option<u64>,
-    /// The mean time of requests since the answer before, in tenths of a millisecond.
+    /// Mean request latency since the previous response, in tenths of a millisecond.
     pub latency: Option<u64>,
-    /// The same of fsyncs.
+    /// Mean fsync time since the previous response, in tenths of a millisecond.
     pub fsync: Option<u64>,
 }
 
 impl Load {
-    /// With the means since an earlier answer: what a server has counted since its start says nothing of now.
+    /// Fills in the means since `earlier`, because totals since startup don't reflect the current load.
     #[must_use]
     pub fn after(self, earlier: Self) -> Self {
         Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), ..self }
     }
 }
 
-/// Nothing where the server began to count anew.
+/// Returns the mean between two samples in tenths of a millisecond, or `None` if the counters were reset.
 fn mean(before: Option<Spent>, after: Option<Spent>) -> Option<u64> {
     let (count, ms) = (after?.count.checked_sub(before?.count)?, after?.ms.checked_sub(before?.ms)?);
     Some(ms.saturating_mul(10).div_ceil(count.max(1)))
 }
 
-/// Time that was spent on something.
+/// A cumulative event count and duration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Spent {
-    /// How often.
     pub count: u64,
-    /// How long in all.
+    /// The total duration.
     pub ms: u64,
 }
 
-/// The reason of a pod that no node takes.
+/// The reason that Kubernetes reports for a pod that fits no node.
 pub const UNSCHEDULABLE: &str = "Unschedulable";
 
-/// What Kubernetes says of the member's pod.
+/// The status of a member's pod.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PodFacts {
     /// The pod's unique id; a new one means a new pod under the same name.
     pub uid: String,
     /// Pending, Running, Succeeded, Failed or Unknown.
     pub phase: String,
-    /// All containers ready. Says nothing about serving.
+    /// Whether all containers are ready. This doesn't imply that the member is serving.
     pub ready: bool,
-    /// Why a container waits or ended, for example `CrashLoopBackOff` or `Unschedulable`.
+    /// Why a container is waiting or has terminated, such as `CrashLoopBackOff` or `Unschedulable`.
     pub reason: Option<String>,
-    /// Kubernetes' own sentence to that reason.
+    /// The Kubernetes message for `reason`.
     pub message: Option<String>,
-    /// The code with which the server ended last, where it does not run or has not become ready since.
+    /// The server's last exit code, if it isn't running or hasn't become ready since.
     #[serde(default)]
     pub exit_code: Option<i32>,
-    /// When the server's container was OOMKilled, if that is how it ended last.
+    /// When the server's container was OOMKilled, if that was its last termination.
     #[serde(default)]
     pub oom_killed_at: Option<Timestamp>,
     /// Container restarts of this pod.
     pub restarts: u32,
-    /// The node it runs on.
     pub node: Option<String>,
-    /// The pod's address.
     pub ip: Option<String>,
-    /// When it was started.
     pub started_at: Option<Timestamp>,
     /// Marked for deletion.
     pub terminating: bool,
-    /// The controller's revision of its template.
+    /// The controller revision of the pod's template.
     pub revision: Option<String>,
     /// The image of the ZooKeeper container.
     pub image: Option<String>,
-    /// When whoever runs it replaces the pod, because its certificates end.
+    /// When the owner will replace the pod because its certificates expire.
     #[serde(default)]
     pub replaced_at: Option<Timestamp>,
 }
@@ -214,80 +207,79 @@ pub struct Volume {
     pub claim: String,
     /// Bound, Pending or Lost.
     pub phase: String,
-    /// The claim's size as Kubernetes writes it, for example `10Gi`.
+    /// The claim's size as a Kubernetes quantity, such as `10Gi`.
     pub size: Option<String>,
-    /// The StorageClass.
     pub storage_class: Option<String>,
-    /// Whether its claim is being deleted: then it is gone as soon as no pod uses it.
+    /// Whether the claim is being deleted. It then disappears as soon as no pod uses it.
     #[serde(default)]
     pub deleting: bool,
 }
 
-/// A volume that no wanted member has.
+/// A volume that belongs to none of the desired members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpareVolume {
-    /// The volume.
     pub volume: Volume,
-    /// The pod that has it once it is there again.
+    /// The pod that would mount the volume if it were recreated.
     pub pod: String,
-    /// The least number of members with which it is; `None` where no number brings it.
+    /// The smallest ensemble size that includes that pod. `None` if no size does.
     pub members: Option<u16>,
-    /// When the claim was made.
+    /// Creation time of the claim.
     pub made: Option<Timestamp>,
-    /// Whether it is older than the StatefulSet: an earlier one of the same name left it.
+    /// Whether the volume is older than the StatefulSet, meaning that an earlier one of the same name left it.
     pub of_earlier: bool,
 }
 
 /// One server of an ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Member {
-    /// Ordinal plus one by the convention of every driver here, unless the member says otherwise.
+    /// The ordinal plus one, as in every supported driver, unless the member reports otherwise.
     pub myid: MyId,
     /// The pod's name.
     pub pod: String,
-    /// Votes or not.
     pub peer_type: PeerType,
-    /// What it is doing.
     pub state: MemberState,
-    /// Since when it is in that state, as far as this panel has seen.
+    /// When the member entered `state`, as observed by this replica.
     pub since: Option<Timestamp>,
-    /// How it is drawn in the strip.
+    /// The member's appearance in the quorum bar.
     pub cell: Cell,
     /// Transactions behind the leader, within one epoch.
     pub behind: Option<u32>,
-    /// The last complete answer to `srvr`; kept, with its age, when the member stops answering.
+    /// The last complete `srvr` response. Retained, with its time, if the member stops responding.
     pub srvr: Option<Seen<Srvr>>,
-    /// The last complete answer to `mntr` or `monitor`.
+    /// The last complete `mntr` or `monitor` response.
     pub mntr: Option<Seen<Mntr>>,
-    /// The pod, where there is one.
+    /// The pod's status, if the pod exists.
     pub facts: Option<PodFacts>,
-    /// The data volume, where there is one.
+    /// The data volume, if any.
     pub volume: Option<Volume>,
-    /// Where its data and its log lie, and whether the next pod finds them.
+    /// Where the data and the transaction log are stored, and whether they outlive the pod.
     #[serde(default)]
     pub storage: Storage,
-    /// For forecasts and alerts, so pages don't carry it.
+    /// Only used for forecasts and alerts, so it isn't sent to pages.
     #[serde(skip)]
     pub survey: Survey,
 }
 
 impl Member {
-    /// Whether the member counts for the quorum.
+    /// Returns whether the member counts towards the quorum.
     pub const fn votes(&self) -> bool {
         matches!(self.peer_type, PeerType::Participant)
     }
 
-    /// Whether it serves and will go on. One whose pod is ending answers for a while yet, and is as good as lost.
+    /// Returns whether the member is serving and its pod isn't terminating. A terminating member still responds for a while, but counts as
+    /// lost.
     pub fn serves_on(&self) -> bool {
         self.state.serves() && !self.facts.as_ref().is_some_and(|facts| facts.terminating)
     }
 
-    /// Its answer, while it serves or reads.
+    /// Returns the `srvr` response if the member is serving or read-only.
     pub fn fresh(&self) -> Option<&Seen<Srvr>> {
         self.srvr.as_ref().filter(|_| self.state.serves() || self.state == MemberState::ReadOnly)
     }
 
-    /// Its clients, while it answers them. The four letter word's own connection is among those that it counts; the AdminServer's is not.
+    /// Returns the number of clients if the member is serving or read-only.
+    ///
+    /// Subtracts the probe's own connection, which a four-letter command counts but the AdminServer doesn't.
     pub fn clients(&self) -> Option<u32> {
         let srvr = self.fresh()?;
         Some(srvr.value.connections.saturating_sub(u32::from(srvr.from == Source::Srvr)))

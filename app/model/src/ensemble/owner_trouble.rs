@@ -1,5 +1,7 @@
-//! The states that operators' objects are known to get stuck in, and promises that they do not keep. Each was seen on a real operator
-//! (pravega v0.2.15, OpenSaola v1.2.0) or stands in its code; the words say how a person gets out.
+//! Known states in which an operator gets stuck or doesn't honour its spec.
+//!
+//! Each was observed on a real operator (pravega v0.2.15, OpenSaola v1.2.0) or found in its code. The catalogue's messages explain how to
+//! recover.
 
 mod blocks;
 
@@ -7,76 +9,78 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Health, kubernetes::pod::PodKey};
 
-/// One such state.
+/// A known problem with an ensemble's operator. `object` names the affected resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OwnerTrouble {
-    /// The platform refuses what is declared, in its own words; what runs is from before.
+    /// The platform rejects the spec, giving `reason`. The previous spec is still running.
     Refused { object: String, reason: String },
-    /// Its controller has not looked at the newest change: it does not run, or hangs.
+    /// The controller hasn't observed the latest change, so it is down or hung.
     NotObserved { object: String },
-    /// It declares members and there is no StatefulSet. The reason stands in the operator's log only, or no operator runs.
+    /// The object declares members but has no StatefulSet. Either no operator is running, or the reason is only in its log.
     NoStatefulSet { object: String },
-    /// It has another number of members than its StatefulSet: the operator does not carry it out (pravega: "Znode exists check failed").
+    /// The operator doesn't apply the declared size to the StatefulSet (pravega: "Znode exists check failed").
     SizeNotApplied { object: String, declared: u16, replicas: u16 },
-    /// It was changed, and nothing beneath it has moved since, nor says it why: its operator does not run, or hangs.
+    /// The object changed, but its dependents haven't and it reports no reason. The operator is down or hung.
     NobodyActs { object: String, change: UnheededChange },
-    /// The operator has not made its record of the ensemble's size in ZooKeeper yet (`metaRootCreated`): a change of size would block for ever.
+    /// The operator hasn't created its size record in ZooKeeper yet (`metaRootCreated`). Scaling would block forever.
     RecordMissing { object: String },
-    /// The record of an earlier ensemble of the same name lies in the way (pravega: "node already exists"): no version, no change of size.
+    /// The record of an earlier ensemble of the same name still exists (pravega: "node already exists"). The operator reports no version
+    /// and can't scale.
     RecordInTheWay { object: String },
-    /// It was changed and nothing follows, and its data lies in its pods: when all were gone at once, its operator's record in ZooKeeper went with
-    /// them, and no change of size can be carried out (pravega goes on saying `metaRootCreated`).
+    /// A change isn't applied, and the storage is ephemeral. The operator's record in ZooKeeper was lost when all pods were gone at once,
+    /// so it can't scale. The pravega operator still reports `metaRootCreated`.
     RecordLost { object: String, declared: u16, wanted: u16 },
     /// An image upgrade is under way.
     Upgrading { object: String, to: Option<String> },
-    /// An upgrade came to nothing; the operator acts on nothing any more until its status is put right.
+    /// An upgrade failed. The operator ignores all changes until the status is fixed.
     UpgradeFailed { object: String, reason: String },
-    /// The operator reports an error of its own, in its own words.
+    /// The operator reports an error, quoted in `reason`.
     Failing { object: String, reason: String },
-    /// It is being deleted and its finalizer does not end.
+    /// The object is being deleted, but its finalizer doesn't complete.
     DeletionHangs { object: String, finalizer: String },
-    /// A restart was asked for by the platform's own action and nothing acts on it.
+    /// A restart was requested through the platform's own action, but nothing performs it.
     RestartIgnored { object: String },
-    /// An update of the package was asked for that cannot be carried out; every later change is ignored until it is taken back.
+    /// The requested package update is impossible. All later changes are ignored until it is cancelled.
     UpdateStuck { object: String, version: String },
-    /// Volumes have another size than is declared: the change reaches neither the StatefulSet nor the claims.
+    /// The volumes don't have the declared size, because the change reaches neither the StatefulSet nor the claims.
     VolumeSizeIgnored { declared: String, has: String },
-    /// The super-user's password is the public default of the package; whether it makes a client the super-user, where that was tried.
+    /// The superuser password is the package's public default. `grants_access` is whether it gives a client superuser access, if that was
+    /// tested.
     DefaultPassword { object: String, opens: Option<bool> },
-    /// The package that it is made of is not there any more: the platform knows it from memory, until it is started again.
+    /// The object's package no longer exists. The platform has it cached only until its next restart.
     PackageGone { object: String, package: String },
-    /// It restarts all members at every change of it, whatever that change is: the order for one restart stands among its parameters.
+    /// The parameters contain a one-off restart trigger, so every change to the object restarts all members.
     RestartsAtEveryChange { object: String },
-    /// This object has other values than the one above it declares, as after an edit of somebody, and gets those back at the next change of any kind.
+    /// The object differs from what its parent declares, for example after a manual edit. The next change of any kind reverts it.
     EditedBelow { object: String, above: String, fields: Vec<EditedField> },
-    /// It has settings of its own under these keys, and its operator writes the same keys after them: its own count.
+    /// The object sets these keys, but the operator appends the same keys, so the operator's values win.
     SettingsOverridden { object: String, keys: Vec<String> },
-    /// The disruption budget was made with another number and is never changed.
+    /// The PodDisruptionBudget was created with another value and is never updated.
     BudgetIgnored { declared: u16, has: String },
-    /// The data lies in the pods: when all are gone at once, a new, empty ensemble takes the old one's place.
+    /// The data is stored in the pods. If all are gone at once, a new, empty ensemble replaces the old one.
     EphemeralData { object: String },
-    /// The operator was told to leave it alone.
+    /// Reconciliation is paused.
     Paused { object: String },
-    /// It was told to run no members.
+    /// The operator is configured to run no members.
     Stopped { object: String },
 }
 
-/// A change of an operator's object that nothing beneath it has followed.
+/// A change to an operator's object that hasn't reached its dependents.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum UnheededChange {
-    /// It declares another number of members than its StatefulSet wants.
+    /// The declared member count differs from the StatefulSet's.
     Members { declared: u16, wanted: u16 },
-    /// It declares another image than its StatefulSet's template names.
+    /// The declared image differs from the StatefulSet's.
     Image { declared: String, named: String },
-    /// It declares these fields of the pods, and its StatefulSet's template has other values.
+    /// These declared pod fields differ from the StatefulSet's template.
     PodTemplate { fields: Vec<PodKey> },
-    /// It declares settings that are not in the ConfigMap that members read.
+    /// Declared settings are missing from the ConfigMap that members read.
     Settings { config_map: String },
 }
 
-/// A field that is declared with one value, and has another in the object beneath.
+/// A field whose value in a dependent object differs from the declared one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EditedField {
     /// For example `replicas`.
@@ -86,7 +90,7 @@ pub struct EditedField {
 }
 
 impl OwnerTrouble {
-    /// The object that waits in vain for its operator, where that is the trouble.
+    /// Returns the object that the operator isn't reconciling, if that is the problem.
     pub const fn waits_in_vain(&self) -> Option<&String> {
         match self {
             OwnerTrouble::NobodyActs { object, .. }
@@ -98,7 +102,7 @@ impl OwnerTrouble {
         }
     }
 
-    /// The same, with what a login showed.
+    /// Records the result of a login with the default password.
     #[must_use]
     pub fn tried(self, default_opens: Option<bool>) -> Self {
         match self {
@@ -107,21 +111,21 @@ impl OwnerTrouble {
         }
     }
 
-    /// For so many seconds the state belongs to the ordinary course of things (pravega's status lags by up to 30 s).
+    /// Returns how many seconds the state can last in normal operation. The pravega operator's status lags by up to 30 s.
     pub const fn patience_s(&self) -> i64 {
         match self {
             OwnerTrouble::NotObserved { .. } => 10,
             OwnerTrouble::NoStatefulSet { .. } | OwnerTrouble::EditedBelow { .. } | OwnerTrouble::PackageGone { .. } => 15,
             OwnerTrouble::SizeNotApplied { .. } | OwnerTrouble::RecordInTheWay { .. } | OwnerTrouble::RecordMissing { .. } => 60,
             OwnerTrouble::DeletionHangs { .. } | OwnerTrouble::RestartIgnored { .. } => 60,
-            // An update of a package that is there takes a second.
+            // Updating to a package that exists takes a second.
             OwnerTrouble::UpdateStuck { .. } => 10,
             OwnerTrouble::NobodyActs { .. } | OwnerTrouble::RecordLost { .. } => 60,
             _ => 0,
         }
     }
 
-    /// The worst health that it alone justifies. Members that serve go on serving, whatever their operator's state.
+    /// Returns the worst health that this problem alone justifies. Members keep serving regardless of their operator's state.
     pub const fn severity(&self) -> Health {
         match self {
             OwnerTrouble::RecordMissing { .. }

@@ -1,4 +1,4 @@
-//! The page of an ensemble: how it is, and what may be done to it.
+//! Data of an ensemble's page: its status and the available actions.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,30 +7,29 @@ use crate::{
     operation::OperationRow, package::ActionRow, plan::GuardFact,
 };
 
-/// What can be done to an ensemble now, with the reason where it cannot.
+/// Whether an action is currently possible on an ensemble, and why not.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Ability {
-    /// The deed.
     pub action: ActionKind,
-    /// The first thing in its way; `None` when it may be planned.
+    /// The first guard that blocks the action. `None` if it can be planned.
     pub blocked_by: Option<GuardFact>,
 }
 
 impl Ability {
-    /// Whether it is one of the deeds of now: what runs is not started, and a stopped ensemble is started or deleted.
+    /// Returns whether to list the action at all. A running ensemble can't be started, and a stopped one can only be started or deleted.
     pub const fn is_offered(&self) -> bool {
         !matches!(self.blocked_by, Some(GuardFact::IsStopped { .. }))
     }
 }
 
-/// Why deeds cannot be done.
+/// The reason that an action is unavailable.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Obstacle {
-    /// Never to such an ensemble: it is done where the ensemble is defined.
+    /// Never possible for such an ensemble. The change must be made where the ensemble is defined.
     Unsupported,
-    /// The roles of whoever looks do not allow it.
+    /// The viewer lacks permission.
     NotGranted,
-    /// Not now.
+    /// Blocked by a guard for now.
     Blocked(GuardFact),
 }
 
@@ -51,43 +50,38 @@ impl From<&GuardFact> for Obstacle {
     }
 }
 
-/// All that the ensemble's page shows.
+/// The content of an ensemble's page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsemblePage {
-    /// The ensemble.
     pub status: EnsembleStatus,
-    /// What may be done, each with its reason where blocked.
     pub abilities: Vec<Ability>,
-    /// Whether its znodes may be read by whoever looks.
     pub can_read_znodes: bool,
-    /// Whether the roles permit reading its members' logs.
     pub can_read_logs: bool,
-    /// Whether whoever looks may read what was done to it.
     pub can_read_audit: bool,
-    /// Whether whoever looks may say that it is no ensemble.
+    /// Whether the viewer can mark the object as not being an ensemble.
     pub can_hide: bool,
-    /// Whether whoever looks may make links to its status page.
+    /// Whether the viewer can create status page links.
     pub can_share: bool,
-    /// How many of its alerts fire.
+    /// Number of firing alerts.
     pub alerts: u32,
-    /// What this replica's polls cost it; nothing in the first minute.
+    /// The traffic caused by this replica's polls. `None` during the first minute.
     pub polling: Option<Polling>,
-    /// What was accepted of its findings.
+    /// The accepted findings.
     pub accepted: Vec<Acceptance>,
-    /// Its newest operations.
+    /// The most recent operations.
     pub operations: Vec<OperationRow>,
-    /// What OpenSaola was asked to do to it, the newest first, also what it has collected since.
+    /// The OpenSaola actions, newest first, including those that it has since garbage-collected.
     pub actions: Vec<ActionRow>,
-    /// Copies of its znodes; nothing where there are to be none.
+    /// `None` if backups aren't enabled.
     pub backups: Option<Backups>,
-    /// What would have to be read in its cluster and may not be.
+    /// The read permissions that Menagerie needs but lacks in the ensemble's cluster.
     pub forbidden: Vec<Permission>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
 impl EnsemblePage {
-    /// What cannot be done, each reason once with all that it is in the way of.
+    /// Groups the unavailable actions by reason.
     pub fn obstacles(&self) -> Vec<(Obstacle, Vec<ActionKind>)> {
         let mut found: Vec<(Obstacle, Vec<ActionKind>)> = Vec::new();
         for ability in self.abilities.iter().filter(|ability| ability.is_offered()) {
@@ -100,7 +94,7 @@ impl EnsemblePage {
         found
     }
 
-    /// The same page once nothing has been heard of the ensemble since then: objects stay as they were, states are unknown.
+    /// Marks the status as unknown, because no update has arrived since `since`. The objects stay as they were.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         Self { status: self.status.unknown_since(since), ..self }
     }

@@ -1,4 +1,4 @@
-//! An ensemble as it was. This is stored as JSON: fields may be added with a default, and none is renamed.
+//! The recorded state of an ensemble. Stored as JSON: new fields need a default, and serialised names must not change.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,24 +7,21 @@ use crate::{
     ensemble::{finding::Finding, survey::RunningSettings},
 };
 
-/// All but its counters.
+/// An ensemble's state at a point in time, without its counters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PastState {
-    /// When it was first seen so.
+    /// When this state was first observed.
     pub at: Timestamp,
-    /// Whether recording had just begun: then it may have been so for longer.
+    /// Whether recording had just started, in which case the state might be older than `at`.
     pub is_first: bool,
-    /// The one word.
     pub health: Health,
-    /// What was done to it on purpose.
     pub underway: Option<Underway>,
-    /// The strip.
     pub strip: Strip,
-    /// Members that were wanted.
+    /// The desired number of members.
     pub replicas: u16,
-    /// The image in its pod template.
+    /// The image in the pod template.
     pub image: Option<String>,
-    /// The revision of that template.
+    /// The revision of the pod template.
     pub template: Option<String>,
     /// When Menagerie had last written settings.
     pub settings_at: Option<Timestamp>,
@@ -34,30 +31,26 @@ pub struct PastState {
     pub findings: Vec<Finding>,
 }
 
-/// A member as it was.
+/// A member's state at a point in time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PastMember {
-    /// Its id.
     pub myid: MyId,
-    /// Its pod's name.
     pub pod: String,
-    /// Whether it voted.
+    /// Whether the member was a voter.
     pub votes: bool,
-    /// What it did.
     pub state: MemberState,
-    /// How it was drawn.
+    /// The member's appearance in the quorum bar.
     pub cell: Cell,
-    /// The pod's unique id, until it was deleted.
+    /// The pod's UID. `None` once the pod was deleted.
     pub uid: Option<String>,
-    /// Where it ran.
     pub node: Option<String>,
-    /// Restarts of its container.
+    /// Number of container restarts.
     pub restarts: u32,
-    /// The code with which the server had ended.
+    /// The server's last exit code.
     pub exit_code: Option<i32>,
-    /// The version that it had told last.
+    /// The last reported version.
     pub version: Option<String>,
-    /// The settings that it had told last.
+    /// The last reported settings.
     #[serde(default)]
     pub settings: RunningSettings,
 }

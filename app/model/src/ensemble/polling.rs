@@ -1,32 +1,30 @@
-//! What Menagerie's own polls cost an ensemble.
+//! The load that Menagerie's polls put on an ensemble.
 
 use serde::{Deserialize, Serialize};
 
-/// Requests, the connections that were opened for them, and the bytes of both directions.
+/// The traffic caused by polling.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Traffic {
-    /// How many.
     pub requests: u32,
-    /// How many of them found no connection that was still open.
+    /// Number of requests that had to open a new connection.
     pub connections: u32,
-    /// How large together.
+    /// Total bytes in both directions.
     pub bytes: u64,
 }
 
-/// Requests of a minute, at most.
+/// The maximum number of requests per minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Budget {
-    /// While all members serve and no operation runs.
+    /// The limit while all members are serving and no operation is running.
     pub at_rest: u32,
-    /// Whatever happens.
+    /// The limit in any state.
     pub ever: u32,
 }
 
-/// A minute of one replica.
+/// One replica's polling traffic per minute, and its budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Polling {
-    /// In the last whole minute.
+    /// The traffic in the last full minute.
     pub used: Traffic,
-    /// What it may use.
     pub budget: Budget,
 }

@@ -1,56 +1,54 @@
-//! Majority arithmetic and the quorum strip: how many voters there are, serve, and may still be lost.
+//! Quorum arithmetic and the quorum bar: how many voters exist, are serving and can still fail.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Member, MyId, Votes};
 
-/// Voters of an ensemble and how many of them serve now.
+/// The number of voters in an ensemble, and how many are serving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
     /// Participants in the voting view.
     pub voters: u16,
-    /// Voters that lead or follow now.
+    /// Voters that are currently leading or following.
     pub serving: u16,
 }
 
 impl Quorum {
-    /// A majority of the voters: the number that must serve.
+    /// Returns the size of a majority.
     pub const fn needed(self) -> u16 {
         self.voters / 2 + 1
     }
 
-    /// Whether a majority serves.
+    /// Returns whether a majority is serving.
     pub const fn holds(self) -> bool {
         self.voters > 0 && self.serving >= self.needed()
     }
 
-    /// How many more voters may be lost before writes stop; `None` where there is no quorum to lose.
+    /// Returns how many more voters can fail without stopping writes, or `None` without a quorum.
     pub const fn survives(self) -> Option<u16> {
         if self.holds() { Some(self.serving - self.needed()) } else { None }
     }
 
-    /// The same voters with one serving voter less.
+    /// Returns the quorum after one serving voter fails.
     pub const fn without_one(self) -> Self {
         Self { voters: self.voters, serving: self.serving.saturating_sub(1) }
     }
 }
 
-/// One place in the quorum strip. The order of the variants is the order of drawing, left to right.
+/// The state of one cell in the quorum bar. Variants are in display order, left to right.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Cell {
-    /// Leads.
     Leader,
-    /// Follows and is up to date. An observer that serves is this, too.
+    /// An up-to-date follower, or a serving observer.
     Follower,
-    /// Follows, but its zxid is behind for longer than a moment.
+    /// A follower whose zxid has been behind for more than a moment.
     Lagging,
-    /// Catches up with the leader, or is being restarted by an operation.
+    /// Catching up with the leader, or being restarted by an operation.
     Syncing,
-    /// Looks for a leader.
+    /// Looking for a leader.
     Electing,
-    /// Does not serve.
     Down,
-    /// Nobody could ask it.
+    /// Couldn't be polled.
     Unknown,
     /// Stopped on purpose.
     Stopped,
@@ -59,35 +57,34 @@ pub enum Cell {
 }
 
 impl Cell {
-    /// Whether the place counts as filled.
     pub const fn serves(self) -> bool {
         matches!(self, Cell::Leader | Cell::Follower | Cell::Lagging)
     }
 }
 
-/// The strip: voters sorted (leader, followers, those that do not serve), the majority post, observers apart.
+/// The quorum bar: the voters (leader, followers, then those not serving), the majority marker, and the observers separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Strip {
-    /// The number of places left of the post.
+    /// The number of cells to the left of the majority marker.
     pub needed: u16,
-    /// Voters in order of drawing.
+    /// In display order.
     pub voters: Vec<Cell>,
-    /// Observers in order of drawing.
+    /// In display order.
     pub observers: Vec<Cell>,
-    /// What the voters come to where they do not all count the same.
+    /// Set if the voters have unequal weights.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_weight: Option<ByWeight>,
 }
 
-/// What voters of different weights come to, drawn as places.
+/// The quorum state of voters with unequal weights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ByWeight {
-    /// How many more may be lost, whichever they are; `None` without a quorum.
+    /// How many more voters can fail in the worst case. `None` without a quorum.
     pub survives: Option<u16>,
 }
 
 impl Strip {
-    /// Sorts the cells so that all healthy strips of one size look the same.
+    /// Sorts the cells so that all healthy bars of one size look the same.
     pub fn new(mut voters: Vec<Cell>, mut observers: Vec<Cell>) -> Self {
         voters.sort_unstable();
         observers.sort_unstable();
@@ -95,12 +92,11 @@ impl Strip {
         Self { needed, voters, observers, by_weight: None }
     }
 
-    /// The strip of members as each is drawn.
     pub fn of<'a>(members: impl Iterator<Item = &'a Member> + Clone, weights: Option<&Votes>) -> Self {
         Self::counted(members.map(|member| (member.myid, member.votes(), member.cell)), weights)
     }
 
-    /// The places of members, each with whether it votes; where weights are given, these decide what the voters come to.
+    /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine the quorum.
     pub fn counted(members: impl Iterator<Item = (MyId, bool, Cell)> + Clone, weights: Option<&Votes>) -> Self {
         let cells = |votes: bool| members.clone().filter(|member| member.1 == votes).map(|member| member.2).collect();
         let by_weight = weights.map(|weights| {
@@ -110,24 +106,24 @@ impl Strip {
         Self { by_weight, ..Self::new(cells(true), cells(false)) }
     }
 
-    /// The same places when nobody knows how they are. Places that are stopped or planned stay what they are.
+    /// Marks every cell as unknown, except stopped and planned ones.
     pub fn unknown(self) -> Self {
         let doubt = |cell| if matches!(cell, Cell::Stopped | Cell::Planned) { cell } else { Cell::Unknown };
         let all = |cells: Vec<Cell>| cells.into_iter().map(doubt).collect();
         Self { needed: self.needed, voters: all(self.voters), observers: all(self.observers), by_weight: self.by_weight }
     }
 
-    /// Majority arithmetic of what is drawn.
+    /// Counts the voters, ignoring weights.
     pub fn quorum(&self) -> Quorum {
         Quorum { voters: self.voters.len() as u16, serving: self.voters.iter().filter(|c| c.serves()).count() as u16 }
     }
 
-    /// How many more voters may be lost, whichever they are, before the quorum is; `None` where there is none.
+    /// Returns how many more voters can fail in the worst case, or `None` without a quorum.
     pub fn survives(&self) -> Option<u16> {
         self.by_weight.map_or_else(|| self.quorum().survives(), |counted| counted.survives)
     }
 
-    /// Whether those that are drawn as serving hold a quorum.
+    /// Returns whether the serving voters form a quorum.
     pub fn holds(&self) -> bool {
         self.survives().is_some()
     }

@@ -1,33 +1,33 @@
-//! What is known against releases of ZooKeeper: one table, by which the create form, the guards of a change of version and the findings speak. What no
-//! row names is not known to be good either; <https://zookeeper.apache.org/releases.html> says which branches get fixes.
+//! Known issues of ZooKeeper releases, used by the create form, the upgrade guards and the findings.
+//!
+//! An unlisted release isn't necessarily safe. See <https://zookeeper.apache.org/releases.html> for the supported branches.
 
 use serde::{Deserialize, Serialize};
 
 /// Major, minor, patch.
 pub type Number = (u32, u32, u32);
 
-/// What speaks against running a release, worst first.
+/// A reason not to run a release, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReleaseFlaw {
-    /// Writes that clients were told are done can be lost when members restart.
+    /// Acknowledged writes can be lost when members restart.
     LosesWrites,
-    /// A member may not be able to read its own data when it restarts.
+    /// A member might fail to read its own data when it restarts.
     MayNotStart,
-    /// Nothing is fixed in its branch any more.
+    /// The branch no longer gets fixes.
     Ended,
 }
 
-/// One row: from which patch to which.
+/// A flaw in an inclusive range of releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Known {
-    /// What it is.
     pub flaw: ReleaseFlaw,
     from: Number,
     to: Number,
-    /// The issue in ZooKeeper's tracker, or the day on which the branch ended.
+    /// The ID in ZooKeeper's issue tracker, or the branch's end-of-life date.
     pub since: &'static str,
-    /// The nearest release that does not have it.
+    /// The nearest release without the flaw.
     pub fixed: &'static str,
 }
 
@@ -39,7 +39,7 @@ use ReleaseFlaw as F;
 
 const LAST: u32 = u32::MAX;
 
-/// The first row that names a release is what is said of it.
+/// The first row that matches a release is the one reported.
 const TABLE: [Known; 10] = [
     known(F::LosesWrites, (3, 9, 3), (3, 9, 3), "ZOOKEEPER-4925", "3.9.5"),
     known(F::LosesWrites, (3, 9, 0), (3, 9, 1), "ZOOKEEPER-4785", "3.9.5"),
@@ -54,12 +54,12 @@ const TABLE: [Known; 10] = [
 ];
 
 impl Known {
-    /// What is known against a release; nothing where its version is no number.
+    /// Returns the worst known issue of a release. `None` if there is none or the version can't be parsed.
     pub fn against(version: &str) -> Option<&'static Self> {
         Self::all(version).next()
     }
 
-    /// The end of its branch, whatever else is known against the release.
+    /// Returns the end-of-life entry for the release's branch, regardless of other issues.
     pub fn ended(version: &str) -> Option<&'static Self> {
         Self::all(version).find(|known| known.flaw == ReleaseFlaw::Ended)
     }
@@ -70,7 +70,7 @@ impl Known {
     }
 }
 
-/// The gravest of Apache's advisories up to November 2026, each with the last affected patch of 3.8 and of 3.9.
+/// The most severe Apache advisories up to November 2026, each with the last affected patch of 3.8 and of 3.9.
 const ADVISORIES: [(&str, u32, u32); 6] = [
     ("CVE-2026-24281", 5, 4),
     ("CVE-2026-24308", 5, 4),
@@ -90,12 +90,12 @@ pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str
     (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
 }
 
-/// Whether the AdminServer of a release has commands that copy and replace the whole database.
+/// Returns whether the release's AdminServer can snapshot and restore the entire database.
 pub fn has_copies(version: &str) -> bool {
     number(version).is_some_and(|number| number >= (3, 9, 0))
 }
 
-/// The number in front of a version, whatever follows it: `3.9.4-jre-17` is 3.9.4. Without a patch it is the first.
+/// Parses a version and ignores any suffix: `3.9.4-jre-17` is 3.9.4. A missing patch counts as 0.
 pub fn number(version: &str) -> Option<Number> {
     let digits = |part: &str| -> Option<u32> { part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok() };
     let mut parts = version.trim().split('.');

@@ -1,4 +1,6 @@
-//! Numbers of members over time. A point is the peak of its interval, so a short spike survives however coarse a series gets, and merging twice does no harm.
+//! Time series of member metrics.
+//!
+//! Each point is the peak of its interval, so short spikes survive downsampling and merging is idempotent.
 
 use std::ops::Range;
 
@@ -6,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Cell, MyId, Timestamp};
 
-/// What is measured. The numbers are stored.
+/// A recorded metric. The discriminants are stored and must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Metric {
@@ -14,13 +16,12 @@ pub enum Metric {
     Role = 0,
     /// The mean time of requests between two polls, in tenths of a millisecond.
     Latency = 1,
-    /// Requests that wait.
+    /// Queued requests.
     Outstanding = 2,
     /// Transactions behind the leader.
     Lag = 3,
-    /// Clients.
+    /// Client connections.
     Connections = 4,
-    /// Znodes.
     Znodes = 5,
     /// Data in kB.
     Bytes = 6,
@@ -30,21 +31,22 @@ pub enum Metric {
     Heap = 8,
 }
 
-/// Of two roles within one interval the later one here stays. The order is stored.
+/// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes are stored, so the order must not
+/// change.
 pub const ROLES: [Cell; 8] =
     [Cell::Stopped, Cell::Follower, Cell::Leader, Cell::Unknown, Cell::Lagging, Cell::Syncing, Cell::Electing, Cell::Down];
 
 impl Metric {
-    /// All of them, by their numbers.
+    /// All metrics, in discriminant order.
     pub const ALL: [Self; 9] =
         [Self::Role, Self::Latency, Self::Outstanding, Self::Lag, Self::Connections, Self::Znodes, Self::Bytes, Self::Fsync, Self::Heap];
 
-    /// Those that are quantities.
+    /// Returns the numeric metrics.
     pub fn charted() -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|metric| *metric != Self::Role)
     }
 
-    /// A value in milliseconds, in bytes, or as a count.
+    /// Converts a value to milliseconds, bytes or a count.
     pub fn in_base_unit(self, value: u32) -> f64 {
         match self {
             Self::Latency | Self::Fsync => f64::from(value) / 10.0,
@@ -58,29 +60,27 @@ impl Metric {
 /// One metric of one member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// What.
     pub metric: Metric,
-    /// Whose.
     pub myid: MyId,
-    /// Nothing where nothing was measured.
+    /// `None` for intervals without a measurement.
     pub values: Vec<Option<u32>>,
 }
 
 /// Lines over the same intervals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Series {
-    /// Where the first interval begins.
+    /// The start of the first interval.
     pub from: Timestamp,
-    /// The length of each.
+    /// The length of each interval.
     pub step_ms: i64,
-    /// How many there are.
+    /// The number of intervals.
     pub points: usize,
-    /// By metric, then by member.
+    /// Sorted by metric, then by member.
     pub lines: Vec<Line>,
 }
 
 impl Series {
-    /// Drops the points that end before a time, and lines that have no others.
+    /// Clears the points that end by `since`, and drops the lines that are then empty.
     #[must_use]
     pub fn without_before(mut self, since: Timestamp) -> Self {
         let earlier = (0..self.points).take_while(|point| self.at(point + 1) <= since).count();
@@ -91,37 +91,36 @@ impl Series {
         self
     }
 
-    /// Without any value.
+    /// Creates an empty series.
     pub const fn new(from: Timestamp, span_ms: i64, step_ms: i64) -> Self {
         Self { from, step_ms, points: (span_ms / step_ms) as usize, lines: Vec::new() }
     }
 
-    /// Where an interval begins.
+    /// Returns the start of an interval.
     pub const fn at(&self, point: usize) -> Timestamp {
         self.from.plus_ms(point as i64 * self.step_ms)
     }
 
-    /// The time that it covers.
+    /// Returns the time range that the series covers.
     pub const fn span(&self) -> Range<Timestamp> {
         self.from..self.at(self.points)
     }
 
-    /// The interval of a moment.
+    /// Returns the index of the interval that contains `at`.
     pub fn point(&self, at: Timestamp) -> Option<usize> {
         self.touched(at, 1).next()
     }
 
-    /// The lines of a metric.
     pub fn of(&self, metric: Metric) -> impl Iterator<Item = &Line> {
         self.lines.iter().filter(move |line| line.metric == metric)
     }
 
-    /// The highest value of any member in each interval.
+    /// Returns the highest value of any member in each interval.
     pub fn peaks(&self, metric: Metric) -> Vec<Option<u32>> {
         (0..self.points).map(|point| self.of(metric).filter_map(|line| line.values[point]).max()).collect()
     }
 
-    /// Takes a measurement in.
+    /// Records a measurement. Ignores it if it is outside the series' time range.
     pub fn note(&mut self, metric: Metric, myid: MyId, at: Timestamp, value: u32) {
         if let Some(point) = self.point(at) {
             let peak = &mut self.values(metric, myid)[point];
@@ -129,7 +128,7 @@ impl Series {
         }
     }
 
-    /// Takes in what a finer or coarser series has of its time.
+    /// Merges the overlapping part of a finer or coarser series.
     pub fn merge(&mut self, other: &Self) {
         let runs = self.runs(other);
         for line in &other.lines {
@@ -142,7 +141,7 @@ impl Series {
         }
     }
 
-    /// Neighbouring points of another series that touch the same points of this one, with those.
+    /// Groups adjacent points of `other` that overlap the same points of this series. Returns pairs of their range and ours.
     fn runs(&self, other: &Self) -> Vec<(Range<usize>, Range<usize>)> {
         let mut runs: Vec<(Range<usize>, Range<usize>)> = Vec::new();
         for point in 0..other.points {
@@ -156,7 +155,7 @@ impl Series {
         runs
     }
 
-    /// Takes from a series of the same intervals what this one lacks.
+    /// Fills missing values from a series with the same intervals.
     pub fn fill(&mut self, other: &Self) {
         for line in &other.lines {
             self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(own, theirs)| *own = own.or(*theirs));

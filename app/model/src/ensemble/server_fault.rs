@@ -1,51 +1,51 @@
-//! Why a server does not serve, as its own log says it.
+//! The reasons for not serving that can be recognised in a server's log.
 
 use serde::{Deserialize, Serialize};
 
 use crate::MyId;
 
-/// What a server logs before it ends, or again and again while it stays out.
+/// An error that a server logs before it exits, or repeatedly while it fails to join.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ServerFault {
-    /// No space is left where it writes; the volumes with their size, where they are known.
+    /// The disk is full. `volumes` lists the volumes with their sizes, if known.
     DiskFull { volumes: Vec<String> },
-    /// It may not write into its data directory.
+    /// The server lacks permission to write to its data directory.
     DataForbidden,
-    /// Its snapshots and logs cannot be loaded.
+    /// The snapshots and transaction logs can't be loaded.
     DataBroken,
-    /// Its files say that it is in an earlier epoch than its last transaction.
+    /// The epoch on disk is older than that of the last transaction.
     EpochOutdated,
-    /// It promised to follow no leader of an epoch as early as the present one.
+    /// The server's accepted epoch is newer than the current leader's, so it refuses to follow.
     EpochAhead,
-    /// The data does not fit into its heap.
+    /// The data doesn't fit in the heap.
     HeapExhausted,
-    /// It has no `myid`, or none that is a number.
+    /// `myid` is missing or not a number.
     IdMissing,
-    /// No server of its list has its id.
+    /// The server list doesn't contain this server's ID.
     IdUnlisted { id: String },
-    /// Another server says that it has the same id.
+    /// Another server claims the same ID.
     IdTaken,
-    /// Its list gives its id the address of another server.
+    /// The server list maps this server's ID to another server's address.
     IdOfAnother { address: Option<String> },
-    /// It can't bind its election port, and the address isn't known to be another server's.
+    /// The server can't bind its election port, and the address isn't known to be another server's.
     CannotListen { address: Option<String> },
-    /// A transaction of so many bytes is above its `jute.maxbuffer`.
+    /// A transaction exceeds `jute.maxbuffer`.
     TransactionTooLarge { bytes: u32 },
-    /// Its settings cannot be read.
+    /// The configuration can't be read.
     ConfigInvalid,
-    /// The AdminServer's port is taken by another program.
+    /// Another process is using the AdminServer's port.
     AdminPortTaken,
-    /// A certificate between the servers has expired.
+    /// A quorum TLS certificate has expired.
     CertificateExpired,
-    /// Names of other servers do not resolve.
+    /// The host names of other servers don't resolve.
     HostsUnknown { hosts: Vec<String> },
-    /// It looks for another server at an address that it no longer has.
+    /// The server is trying to reach a peer at its former address.
     AddressOutdated { myid: MyId, host: String, address: String },
 }
 
 impl ServerFault {
-    /// Whether it may pass by itself: names follow their pods after seconds.
+    /// Returns whether the fault might resolve itself, because DNS records lag pods by some seconds.
     pub const fn may_pass(&self) -> bool {
         matches!(
             self,
@@ -53,12 +53,12 @@ impl ServerFault {
         )
     }
 
-    /// Whether a new, empty volume ends it.
+    /// Returns whether a new, empty volume fixes the fault.
     pub const fn is_cured_by_replacing(&self) -> bool {
         self.is_of_data() || matches!(self, Self::DiskFull { .. })
     }
 
-    /// Whether the member's own copy of the data is what is wrong, which the others can give it anew.
+    /// Returns whether the member's copy of the data is at fault, which it can resynchronise from the others.
     pub const fn is_of_data(&self) -> bool {
         matches!(self, Self::DataBroken | Self::EpochOutdated)
     }

@@ -1,4 +1,4 @@
-//! The status page for those who only use an ensemble, and the links that lead there.
+//! The status page for an ensemble's consumers, and the links that give access to it.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,70 +7,66 @@ use crate::{EnsembleName, Timestamp, access::Fresh};
 /// A link, without its secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StatusLink {
-    /// Its id.
     pub id: String,
-    /// Whom it is for.
+    /// The intended audience.
     pub name: String,
-    /// Who made it.
+    /// The user who created the link.
     pub by: String,
-    /// Its end.
+    /// The expiry time.
     pub until: Timestamp,
 }
 
-/// What is typed for one.
+/// The form that creates a status link.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StatusLinkForm {
-    /// Whom it is for.
+    /// The intended audience.
     pub name: String,
-    /// For how long.
+    /// Days until expiry.
     pub days: String,
 }
 
 /// The links of an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StatusLinksPage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
     /// The newest first.
     pub links: Vec<StatusLink>,
-    /// The address of one that this very request made.
+    /// The URL of the link that this request created, if any.
     pub fresh: Option<Fresh>,
 }
 
-/// What clients notice.
+/// An ensemble's availability as its clients experience it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Availability {
-    /// It serves, however narrowly.
+    /// Serving, even if degraded or at risk.
     Available,
-    /// It has no quorum.
+    /// No quorum.
     Unavailable,
-    /// It is stopped, starting or stopping, on purpose.
+    /// Intentionally stopped, starting or stopping.
     Maintenance,
-    /// It could not be polled, or nothing was recorded.
+    /// Polling failed, or nothing was recorded.
     Unknown,
 }
 
-/// A day in UTC.
+/// The availability during one UTC day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StatusDay {
-    /// Its beginning.
+    /// The start of the day.
     pub day: Timestamp,
-    /// The worst that is known of it.
+    /// The worst known availability.
     pub worst: Availability,
-    /// For how long it was unavailable.
+    /// Total time unavailable.
     pub down_ms: u64,
 }
 
-/// The page. It is drawn on the server alone.
+/// The status page, which is rendered only on the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatusPage {
-    /// Whose.
     pub ensemble: EnsembleName,
-    /// How it is.
     pub state: Availability,
-    /// The last 30, the oldest first.
+    /// The last 30 days, oldest first.
     pub days: Vec<StatusDay>,
-    /// When it was read.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -1,16 +1,16 @@
-//! An ensemble that was stopped on purpose: no member is wanted, and every volume waits for its member to come back.
+//! An ensemble that was stopped on purpose: scaled to zero, with all volumes retained.
 
 use crate::Timestamp;
 
-/// What is known of a stop.
+/// The details of a stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stopped {
-    /// So many members come back when it is started.
+    /// The number of members that a start restores.
     pub members: u16,
-    /// Whether that number was declared or noted; else it is only counted by the volumes that are there.
+    /// Whether `members` was declared or recorded, rather than inferred from the existing volumes.
     pub noted: bool,
-    /// Since when, where this panel noted it.
+    /// The time of the stop, if Menagerie recorded it.
     pub since: Option<Timestamp>,
-    /// By whom, where this panel noted it.
+    /// The user who stopped the ensemble, if Menagerie recorded it.
     pub by: Option<String>,
 }

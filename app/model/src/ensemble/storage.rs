@@ -1,26 +1,26 @@
-//! Where a member's server writes, and whether the next pod of the member finds it there.
+//! Where a member stores its data, and whether the data outlives the pod.
 
 use serde::{Deserialize, Serialize};
 
-/// Where something that a server writes lies.
+/// The storage behind a directory that a server writes to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Place {
-    /// On the volume of this claim. One that is being deleted is gone as soon as no pod uses it.
+    /// A PersistentVolumeClaim. If it is being deleted, it disappears as soon as no pod uses it.
     Claim { claim: String, deleting: bool },
-    /// On a volume without a claim that stays where it is, and that every pod of the member finds.
+    /// A persistent volume without a claim, which every pod of the member can reach.
     Outside,
-    /// In a folder of its node: a pod on another node does not find it.
+    /// A directory on the node, which a pod on another node can't reach.
     Node,
-    /// In the pod: gone with it.
+    /// Storage that is deleted with the pod.
     Pod,
-    /// Neither the member nor its image says.
+    /// Neither the member nor its image reveals the location.
     #[default]
     Unknown,
 }
 
 impl Place {
-    /// Whether the next pod finds it; `None` where nobody knows.
+    /// Returns whether the data survives a pod replacement, or `None` if unknown.
     pub const fn lasts(&self) -> Option<bool> {
         match self {
             Place::Claim { deleting, .. } => Some(!*deleting),
@@ -31,19 +31,19 @@ impl Place {
     }
 }
 
-/// What a member keeps, and where.
+/// The locations of a member's data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Storage {
-    /// Its snapshots (`dataDir`).
+    /// The snapshots (`dataDir`).
     pub data: Place,
-    /// Its transaction log (`dataLogDir`): without it, everything since the last snapshot is gone.
+    /// The transaction log (`dataLogDir`). Without it, everything since the last snapshot is lost.
     pub log: Place,
-    /// Claims of the member beside the one of its data.
+    /// The member's claims other than the data claim.
     pub beside: Vec<String>,
 }
 
 impl Storage {
-    /// Whether the next pod finds all of it; `None` where nobody knows.
+    /// Returns whether both snapshots and log survive a pod replacement, or `None` if unknown.
     pub const fn lasts(&self) -> Option<bool> {
         match (self.data.lasts(), self.log.lasts()) {
             (Some(false), _) | (_, Some(false)) => Some(false),
@@ -52,7 +52,7 @@ impl Storage {
         }
     }
 
-    /// The worse of both places: what the next pod does not find, else what nobody knows.
+    /// Returns the less durable location. Volatile ranks below unknown.
     pub fn weakest(&self) -> &Place {
         let rank = |place: &Place| match place.lasts() {
             Some(false) => 0,
@@ -62,12 +62,12 @@ impl Storage {
         if rank(&self.log) < rank(&self.data) { &self.log } else { &self.data }
     }
 
-    /// Claims on which its data or its log lies, and that stay.
+    /// Returns the data and log claims that aren't being deleted.
     pub fn staying(&self) -> impl Iterator<Item = &String> {
         self.claims(false)
     }
 
-    /// Those that are being deleted.
+    /// Returns the data and log claims that are being deleted.
     pub fn leaving(&self) -> impl Iterator<Item = &String> {
         self.claims(true)
     }

@@ -1,81 +1,77 @@
-//! What is learnt about a member now and then, beside the polls. Nothing is said of what is not known.
+//! Facts about a member that are collected periodically, separately from the polls.
 
 use crate::Timestamp;
 
-/// All of it.
+/// A member's diagnostics. Unknown values are `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Survey {
-    /// Seconds by which its clock is ahead of Menagerie's, at least.
+    /// The minimum number of seconds by which the member's clock is ahead of Menagerie's.
     pub clock_offset_s: Option<i32>,
-    /// Its connections, where it limits them.
+    /// Only set if the member limits connections.
     pub crowd: Option<Crowd>,
-    /// The certificate that it shows to clients.
+    /// The certificate that the member presents to clients.
     pub certificate: Option<Validity>,
-    /// What its pod and its volumes use.
     pub usage: Usage,
-    /// The heap that it is started with, in MiB.
+    /// The configured heap, in MiB.
     pub heap_mb: Option<u32>,
-    /// What it runs with, by its own word.
+    /// The effective settings, as reported by the member.
     pub settings: RunningSettings,
 }
 
 /// The values of [`REPORTED_SETTINGS`].
 pub type RunningSettings = [Option<u32>; REPORTED_SETTINGS.len()];
 
-/// The settings that a server reports; its AdminServer only the first four. The order is stored.
+/// The settings that a server reports. The AdminServer reports only the first four. Values are stored in this order, so it must not change.
 pub const REPORTED_SETTINGS: [&str; 6] = ["tickTime", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout", "initLimit", "syncLimit"];
 
-/// Connections against `maxClientCnxns`, which counts for each address.
+/// Connection counts compared with `maxClientCnxns`, which applies per address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crowd {
-    /// Of all addresses.
+    /// Connections from all addresses.
     pub all: u32,
-    /// Of the address that has the most; as many as `all` where that is far from the limit.
+    /// Connections from the busiest address. Equals `total` if that is far below the limit.
     pub busiest: u32,
-    /// Above zero.
+    /// Always greater than zero.
     pub limit: u32,
 }
 
-/// When a certificate counts.
+/// The validity period of a certificate, inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Validity {
-    /// Its first moment.
     pub from: Timestamp,
-    /// Its last.
     pub until: Timestamp,
 }
 
 impl Validity {
-    /// Whether its last quarter has begun. Issuers renew before that, however short their certificates live.
+    /// Returns whether the last quarter of the period has begun. Issuers renew before then, however short the lifetime.
     pub const fn is_overdue(self, now: Timestamp) -> bool {
         (self.until.ms() - now.ms()) * 4 < self.until.ms() - self.from.ms()
     }
 }
 
-/// What Prometheus knows and ZooKeeper does not.
+/// Resource usage from Prometheus, which ZooKeeper doesn't report.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Usage {
-    /// Processor time, as a part of what the pod requests.
+    /// CPU usage as a fraction of the pod's request.
     pub cpu: Option<f64>,
-    /// Its working set, in the same way.
+    /// The working set as a fraction of the pod's request.
     pub memory: Option<f64>,
-    /// The used part of its fullest volume.
+    /// The used fraction of the fullest volume.
     pub volume: Option<f64>,
     /// The volume that will be full first.
     pub filling: Option<Filling>,
 }
 
-/// A volume that grows.
+/// The free space and growth rate of a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Filling {
-    /// Bytes that are left.
+    /// Free bytes.
     pub free: u64,
-    /// Bytes that it grew by in the last day; above zero.
+    /// Bytes added in the last day. Always greater than zero.
     pub per_day: u64,
 }
 
 impl Filling {
-    /// Days until it is full.
     pub fn days(self) -> f64 {
         self.free as f64 / self.per_day as f64
     }

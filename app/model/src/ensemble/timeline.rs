@@ -1,4 +1,4 @@
-//! What happened to an ensemble, beside its numbers of that time.
+//! An ensemble's timeline: events alongside the metrics of the same period.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,55 +15,75 @@ use crate::{
     timestamp::{DAY, HOUR},
 };
 
-/// The ranges that can be asked for; the first is the usual one.
+/// The selectable time ranges. The first is the default.
 pub const RANGES: [(&str, i64); 6] = [("1h", HOUR), ("6h", 6 * HOUR), ("24h", DAY), ("7d", 7 * DAY), ("30d", 30 * DAY), ("1y", 365 * DAY)];
 
-/// What the address asks for.
+/// The URL parameters of the timeline page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct TimelineQuery {
     /// One of [`RANGES`].
     pub range: String,
-    /// The time to go back to, which the range then surrounds.
+    /// The selected point in time, which the range then surrounds.
     pub at: String,
     /// Entries before this time.
     pub before: String,
 }
 
-/// Something that happened. `Health`, `Kubernetes` and `Alert` are stored as JSON.
+/// A timeline event. `Health`, `Kubernetes` and `Alert` are stored as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// Recording began, or went on after a break in which something changed.
-    Recording { resumed: bool },
+    /// Recording started, or resumed after a gap during which something changed.
+    Recording {
+        resumed: bool,
+    },
     /// The verdict changed.
-    Health { health: Health, underway: Option<Underway> },
-    /// Something happened to a member.
-    Member { pod: String, what: MemberEvent },
-    /// Another number of members is wanted.
-    Size { from: u16, to: u16 },
-    /// The pod template changed, with its image where that is a new one.
-    Template { image: Option<String> },
+    Health {
+        health: Health,
+        underway: Option<Underway>,
+    },
+    Member {
+        pod: String,
+        what: MemberEvent,
+    },
+    /// The desired number of members changed.
+    Size {
+        from: u16,
+        to: u16,
+    },
+    /// The pod template changed. `image` is set if the image changed too.
+    Template {
+        image: Option<String>,
+    },
     /// Menagerie wrote settings.
     Settings,
     /// A finding appeared.
     Found(Finding),
-    /// The last finding of this kind went.
+    /// The last finding of this kind was resolved.
     Resolved(String),
-    /// Kubernetes told of something.
     Kubernetes(KubeEvent),
-    /// An operation was asked for.
+    /// An operation was requested.
     Operation(OperationRow),
-    /// Something happened to an alert; a mute may be of every rule.
-    Alert { rule: Option<Rule>, what: AlertEvent },
-    /// A number rose far above what it had been.
-    Spike { myid: MyId, metric: Metric, from: u32, to: u32 },
+    /// An alert event. `rule` is `None` for a mute of all rules.
+    Alert {
+        rule: Option<Rule>,
+        what: AlertEvent,
+    },
+    /// A metric rose far above its previous level.
+    Spike {
+        myid: MyId,
+        metric: Metric,
+        from: u32,
+        to: u32,
+    },
     /// A stored row, or a part of one, that this version can't read.
     Unreadable,
 }
 
 impl Event {
-    /// Entries are kept to the second. Within one, an alert follows what caused it, and a message follows its alert.
+    /// Returns the sort order within one second, the resolution of stored entries. An alert follows its cause, and a notification follows
+    /// its alert.
     pub fn place_in_second(&self) -> u8 {
         let Self::Alert { what, .. } = self else { return 0 };
         match what {
@@ -77,32 +97,27 @@ impl Event {
     }
 }
 
-/// What happened to a member.
+/// A change to one member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MemberEvent {
-    /// It is new.
     Added,
-    /// It is no member any more.
     Removed,
-    /// It got its vote, or lost it.
+    /// The member gained (`true`) or lost its vote.
     Votes(bool),
-    /// Its pod was deleted.
     PodDeleted,
-    /// It has a new pod, on this node.
+    /// A new pod was created on this node.
     PodCreated(Option<String>),
-    /// Its container was restarted, after it had ended with this code.
+    /// The container restarted after exiting with this code.
     Restarted(Option<i32>),
-    /// From one state to another.
+    /// The old and the new state.
     Role(MemberState, MemberState),
-    /// From one version to another.
+    /// The old and the new version.
     Version(String, String),
-    /// It runs with another value of a setting, whoever changed it.
+    /// An effective setting changed, whether through Menagerie or not.
     Setting {
         /// As in `zoo.cfg`.
         key: String,
-        /// Before.
         from: u32,
-        /// Now.
         to: u32,
     },
 }
@@ -110,47 +125,43 @@ pub enum MemberEvent {
 /// An event with its time.
 pub type Entry = (Timestamp, Event);
 
-/// A piece of the timeline.
+/// One page of timeline entries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entries {
     /// Newest first.
     pub items: Vec<Entry>,
-    /// There may be more before this time.
+    /// The cursor for older entries, if there might be any.
     pub older: Option<Timestamp>,
 }
 
-/// The time that was gone back to.
+/// The ensemble at a selected time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Then {
-    /// When.
     pub at: Timestamp,
-    /// How the ensemble was; nothing where that was not recorded.
+    /// `None` if nothing was recorded for that time.
     pub state: Option<PastState>,
     /// The peaks of that minute, as one point.
     pub numbers: Series,
-    /// What changed in the hour before, the likeliest cause first.
+    /// The changes in the preceding hour, likeliest cause first.
     pub suspects: Vec<Entry>,
 }
 
-/// The page.
+/// The content of the timeline page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimelinePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// Whether history is being kept.
+    /// Whether history is being recorded.
     pub is_recording: bool,
-    /// Whether the roles permit reading its logs.
     pub can_read_logs: bool,
-    /// Its numbers.
     pub series: Series,
-    /// Whether the configured Prometheus was asked for gaps in them, and failed.
+    /// Whether querying the configured Prometheus to fill gaps in `series` failed.
     pub lacks_prometheus: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
-    /// What happened in the range.
+    /// The events in the range.
     pub entries: Entries,
-    /// Where a time was chosen.
+    /// Set if the user selected a time.
     pub then: Option<Then>,
-    /// When it was read.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }

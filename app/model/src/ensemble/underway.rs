@@ -1,33 +1,29 @@
-//! What somebody does to an ensemble on purpose.
+//! Intended disruptions of an ensemble.
 
 use serde::{Deserialize, Serialize};
 
-/// What is done on purpose, and explains why an ensemble does not serve as it should: until it goes wrong, nobody has to look.
+/// An intended change that explains an ensemble's reduced health. It needs no attention unless it goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Underway {
-    /// It is new, and its members have not served yet.
+    /// The ensemble is new and hasn't served yet.
     Creating,
-    /// It was stopped, and comes back.
+    /// The ensemble is starting after a stop.
     Starting,
-    /// Its members end.
     Stopping,
-    /// It goes.
     Deleting,
-    /// Its members restart, one after the other.
+    /// A rolling restart.
     Restarting,
-    /// They get another version.
     Upgrading,
-    /// Members join or leave.
     Scaling,
-    /// A member is repaired or replaced.
+    /// A member is being repaired or replaced.
     Repairing,
-    /// Its members get other settings or another pod template.
+    /// The settings or the pod template are changing.
     Changing,
 }
 
 impl Underway {
-    /// The word in REST.
+    /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             Underway::Creating => "creating",
@@ -42,7 +38,7 @@ impl Underway {
         }
     }
 
-    /// Whether it takes every member at once.
+    /// Returns whether all members are down at once.
     pub const fn is_of_all(self) -> bool {
         matches!(self, Underway::Creating | Underway::Starting | Underway::Stopping | Underway::Deleting)
     }

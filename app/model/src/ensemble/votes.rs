@@ -1,5 +1,6 @@
-//! Who counts how much in a quorum, as ZooKeeper itself counts it: a majority of the weight in a majority of the groups (`QuorumHierarchical`). Where
-//! no groups are configured every voter weighs one and all of them are one group, which is the plain majority (`QuorumMaj`).
+//! Weighted quorums, counted as in ZooKeeper's `QuorumHierarchical`: a majority of the weight in a majority of the groups.
+//!
+//! Without configured groups, all voters form one group and have weight one, which gives the simple majority of `QuorumMaj`.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,36 +13,36 @@ pub struct Votes {
 }
 
 impl Votes {
-    /// Every voter counts the same.
+    /// Gives every voter the same weight.
     pub fn equal(voters: impl IntoIterator<Item = MyId>) -> Self {
         Self::weighed(vec![voters.into_iter().map(|myid| (myid, 1)).collect()])
     }
 
-    /// Servers in groups, each with its weight. A group without any weight has no say, and is not counted among the groups.
+    /// Builds the votes from groups of weighted servers. Groups with a total weight of zero are ignored.
     pub fn weighed(groups: Vec<Vec<(MyId, u64)>>) -> Self {
         Self { groups: groups.into_iter().filter(|group| weight(group) > 0).collect() }
     }
 
-    /// Whether counting heads comes to the same.
+    /// Returns whether there is at most one group and every weight is one.
     pub fn are_equal(&self) -> bool {
         self.groups.len() <= 1 && self.groups.iter().flatten().all(|(_, weight)| *weight == 1)
     }
 
-    /// Whether these servers hold a quorum.
+    /// Returns whether the servers in `serving` form a quorum.
     pub fn hold(&self, there: &[MyId]) -> bool {
         self.groups.iter().filter(|group| to_lose(group, there).is_some()).count() > self.groups.len() / 2
     }
 
-    /// How many of these servers may be lost, whichever they are, before the quorum is; `None` where they hold none.
+    /// Returns how many of `serving` can fail in the worst case, or `None` if they don't form a quorum.
     pub fn survive(&self, there: &[MyId]) -> Option<u16> {
         let mut majorities: Vec<u16> = self.groups.iter().filter_map(|group| to_lose(group, there)).collect();
         let spare = majorities.len().checked_sub(self.groups.len() / 2 + 1)?;
-        // The cheapest way to lose it: as many groups as are too many, each by its heaviest servers.
+        // In the worst case, the spare groups and one more lose their majority, weakest group and heaviest server first.
         majorities.sort_unstable();
         Some(majorities.iter().take(spare + 1).sum::<u16>().saturating_sub(1))
     }
 
-    /// Whether these servers hold a quorum, and without this one no longer do.
+    /// Returns whether `serving` forms a quorum, but not without `myid`.
     pub fn need(&self, there: &[MyId], myid: MyId) -> bool {
         let others: Vec<MyId> = there.iter().copied().filter(|other| *other != myid).collect();
         self.hold(there) && !self.hold(&others)
@@ -52,8 +53,7 @@ fn weight(group: &[(MyId, u64)]) -> u64 {
     group.iter().fold(0, |sum, (_, weight)| sum.saturating_add(*weight))
 }
 
-/// How many servers of a group have to be lost, the heaviest first, until those that are there have no majority of its weight; `None` where they have
-/// none.
+/// Returns how many serving servers must fail, heaviest first, for the group to lose its majority. `None` if it has no majority.
 fn to_lose(group: &[(MyId, u64)], there: &[MyId]) -> Option<u16> {
     let half = weight(group) / 2;
     let mut weights: Vec<u64> = group.iter().filter(|(myid, _)| there.contains(myid)).map(|(_, weight)| *weight).collect();

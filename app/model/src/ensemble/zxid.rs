@@ -10,28 +10,30 @@ use serde::{Deserialize, Serialize};
 pub struct Zxid(pub u64);
 
 impl Zxid {
-    /// The leader's term.
+    /// Returns the epoch, which identifies the leader's term.
     pub const fn epoch(self) -> u32 {
         (self.0 >> 32) as u32
     }
 
-    /// The transaction's number within the epoch.
+    /// Returns the transaction's number within the epoch.
     pub const fn counter(self) -> u32 {
         self.0 as u32
     }
 
-    /// How much of the epoch's transactions are used, in whole percent. There are 2^32 of them: with the last one the leader resigns.
+    /// Returns the used percentage of the epoch's 2^32 transactions, rounded down. The leader resigns when they run out.
     pub const fn used_percent(self) -> u8 {
         ((self.counter() as u64 * 100) >> 32) as u8
     }
 
-    /// How many transactions `self` is behind `leader`; `None` across epochs, where the difference says nothing
-    /// (right after an election the leader shows `0x100000000` and its followers an older zxid).
+    /// Returns how many transactions `self` is behind `leader`.
+    ///
+    /// Returns `None` across epochs, where the difference is meaningless: right after an election, the leader reports `0x100000000` and its
+    /// followers an older zxid.
     pub const fn behind(self, leader: Zxid) -> Option<u32> {
         if self.epoch() == leader.epoch() { Some(leader.counter().saturating_sub(self.counter())) } else { None }
     }
 
-    /// From `0x…`, as `srvr` and `mntr` print it.
+    /// Parses the `0x…` format of `srvr` and `mntr`.
     pub fn parse_hex(text: &str) -> Option<Self> {
         u64::from_str_radix(text.trim().strip_prefix("0x")?, 16).ok().map(Self)
     }

@@ -1,26 +1,23 @@
-//! Findings over the fleet: what is wrong, how many ensembles have it, and what was accepted until when.
+//! Findings across the fleet, grouped by kind, and their acceptances.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, ensemble::finding::Finding};
 
-/// A finding that a person accepted: it does not count until then.
+/// A user's decision to ignore a finding until a given time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acceptance {
-    /// Of which ensemble.
     pub ensemble: EnsembleName,
-    /// Its kind, see [`Finding::kind`].
+    /// See [`Finding::kind`].
     pub kind: String,
-    /// Why.
     pub reason: String,
-    /// Who accepted it.
+    /// The user who accepted the finding.
     pub by: String,
-    /// Until when.
     pub until: Timestamp,
 }
 
 impl Acceptance {
-    /// Whether it is about that finding of that ensemble, and still counts.
+    /// Returns whether this acceptance applies to the finding and hasn't expired.
     pub fn covers(&self, ensemble: &EnsembleName, finding: &Finding, now: Timestamp) -> bool {
         self.until > now && self.kind == finding.kind() && self.ensemble == *ensemble
     }
@@ -29,47 +26,42 @@ impl Acceptance {
 /// Findings of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingGroup {
-    /// Ensembles that have it, by name; at most [`LISTED`].
+    /// The affected ensembles, sorted by name. At most [`MAX_ROWS_PER_KIND`].
     pub found: Vec<Found>,
-    /// All that have it.
+    /// Total number of affected ensembles.
     pub ensembles: u32,
 }
 
-/// One of them.
+/// One ensemble's finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Found {
-    /// Where.
     pub ensemble: EnsembleName,
-    /// What.
     pub finding: Finding,
-    /// Whether whoever looks may accept it.
+    /// Whether the viewer can accept the finding.
     pub can_accept: bool,
 }
 
-/// So many ensembles are listed of a kind.
 pub const LISTED: usize = 100;
 
-/// The page.
+/// The content of the findings page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingsPage {
-    /// The worst first; of equals that which most have.
+    /// Worst first, then most common first.
     pub groups: Vec<FindingGroup>,
-    /// What was accepted, each with whether whoever looks may reopen it.
+    /// Each acceptance, with whether the viewer can reopen the finding.
     pub accepted: Vec<(Acceptance, bool)>,
-    /// Ensembles that may be seen.
+    /// Number of ensembles that the viewer can see.
     pub ensembles: u32,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
-/// What the form sends that accepts findings.
+/// The form that accepts findings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AcceptForm {
-    /// The kind.
     pub kind: String,
-    /// Why.
     pub reason: String,
-    /// For so many days: 1 to 365.
+    /// Days until the acceptance expires, from 1 to 365.
     pub days: String,
 }

@@ -1,24 +1,23 @@
-//! What can be done about objects of ZooKeeper that belong to no ensemble which is shown, and about one that is shown and is none.
+//! Actions on ZooKeeper objects that belong to no listed ensemble, and on StatefulSets that are wrongly listed as one.
 
 use serde::{Deserialize, Serialize};
 
-/// The deed.
+/// An action on leftover volumes or on a StatefulSet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ObjectDeed {
-    /// Deletes the volumes that an ensemble left, with their data.
+    /// Deletes the volumes that an ensemble left behind, with their data.
     Remove,
     /// Shows a StatefulSet as an ensemble.
     Show,
-    /// Shows it no more.
+    /// Stops showing a StatefulSet as an ensemble.
     Hide,
 }
 
 impl ObjectDeed {
-    /// All of them.
     pub const ALL: [ObjectDeed; 3] = [ObjectDeed::Remove, ObjectDeed::Show, ObjectDeed::Hide];
 
-    /// The word in addresses.
+    /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             ObjectDeed::Remove => "remove",
@@ -27,7 +26,6 @@ impl ObjectDeed {
         }
     }
 
-    /// The deed with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|deed| deed.key() == key)
     }

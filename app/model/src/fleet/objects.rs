@@ -1,38 +1,38 @@
-//! What is there of ZooKeeper beside the ensembles that are shown.
+//! ZooKeeper objects that belong to no listed ensemble.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, action::create::KeptVolumes, fleet::object_deed::ObjectDeed};
 
-/// Volumes that ensembles left, and StatefulSets that are not shown.
+/// The volumes left by deleted ensembles, and the hidden StatefulSets.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ObjectsPage {
     pub kept: Vec<KeptRow>,
     pub hidden: Vec<HiddenRow>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
-/// The volumes of an ensemble that is gone.
+/// The volumes of a deleted ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct KeptRow {
     pub kept: KeptVolumes,
-    /// Whether whoever looks may create an ensemble that takes them over.
+    /// Whether the viewer can create an ensemble that reuses the volumes.
     pub can_reuse: bool,
     pub can_remove: bool,
 }
 
-/// A StatefulSet that may run ZooKeeper.
+/// A hidden StatefulSet that might run ZooKeeper.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct HiddenRow {
     pub name: EnsembleName,
     pub image: Option<String>,
-    /// Whether a person said that it is no ensemble; else its pod did not answer as a server.
+    /// Whether a user marked it as not being an ensemble. Otherwise its pod didn't respond as a ZooKeeper server.
     pub is_labelled: bool,
     pub can_show: bool,
 }
 
-/// The object that an address names, and the deed's word.
+/// The URL parameters that select an object and an action.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ObjectQuery {
@@ -42,11 +42,11 @@ pub struct ObjectQuery {
     pub deed: String,
 }
 
-/// A deed before it is done.
+/// The preview of an action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ObjectPlan {
     pub ensemble: EnsembleName,
     pub deed: ObjectDeed,
-    /// The names of what is changed or deleted.
+    /// The names of the objects that will be changed or deleted.
     pub objects: Vec<String>,
 }

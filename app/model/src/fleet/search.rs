@@ -1,20 +1,20 @@
-//! What a search over everything finds.
+//! The query and results of the global search.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Health, MyId, action::ActionKind, operation::OperationRow};
 
-/// The query of the page.
+/// The URL parameters of the search page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct SearchQuery {
     pub q: String,
 }
 
-/// One thing that was found.
+/// One search result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Found {
-    /// A deed that was named beside an ensemble.
+    /// The query named both an action and an ensemble.
     Action {
         ensemble: EnsembleName,
         action: ActionKind,
@@ -34,7 +34,7 @@ pub enum Found {
         node: String,
         members: u16,
     },
-    /// One that has not ended.
+    /// An open operation.
     Operation {
         row: OperationRow,
     },

@@ -1,76 +1,69 @@
-//! What would happen if nodes, zones or pods were lost now.
+//! Predicts the effect of losing nodes, zones or pods.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Strip};
 
-/// What is lost. Names are parted by commas or spaces.
+/// The failures to simulate. Names are separated by commas or spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct WhatIfQuery {
     /// Only in this cluster; empty for all.
     pub cluster: String,
-    /// Nodes.
     pub nodes: String,
-    /// Zones.
     pub zones: String,
-    /// Pods, with `namespace/` or without.
+    /// Pod names, optionally prefixed with `namespace/`.
     pub pods: String,
 }
 
-/// What it costs an ensemble, the worst first.
+/// The impact of a failure on an ensemble, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Loss {
-    /// Every copy of its data goes with the pods.
+    /// Every copy of the data is lost with the pods.
     Data,
-    /// It stops serving.
+    /// The ensemble stops serving.
     Quorum,
-    /// Its members can't be polled, so nobody can say.
+    /// The members can't be polled.
     Unknown,
-    /// It serves, and survives fewer losses than before.
+    /// The ensemble keeps serving, with less fault tolerance.
     Margin,
-    /// It loses only observers, or members that are out anyway.
+    /// Only observers or members that are already down are lost.
     Nothing,
 }
 
-/// An ensemble that has members there.
+/// An ensemble that would lose members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Affected {
-    /// Which.
     pub ensemble: EnsembleName,
-    /// What it costs.
     pub loss: Loss,
-    /// The pods that go.
+    /// The pods that would be lost.
     pub pods: Vec<String>,
-    /// Its members afterwards.
+    /// The members' states after the failure.
     pub after: Strip,
 }
 
-/// A node or a zone with members.
+/// A node or a zone that hosts members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Domain {
-    /// Its cluster.
     pub cluster: String,
-    /// Its name.
     pub name: String,
-    /// Whether it is a zone.
     pub is_zone: bool,
-    /// Whether it is a node that is cordoned.
+    /// Only set for nodes.
     pub is_cordoned: bool,
-    /// The worst that its loss costs.
+    /// The worst impact of losing this domain.
     pub worst: Loss,
-    /// How many ensembles it costs that.
+    /// Number of ensembles with that impact.
     pub ensembles: u32,
 }
 
-/// The page.
+/// The content of the what-if page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfPage {
-    /// The worst first; nothing while nothing is chosen.
+    /// Worst first. `None` until a failure is selected.
     pub affected: Option<Vec<Affected>>,
-    /// Names that have no member which whoever asks may see.
+    /// The requested names that match no member visible to the viewer.
     pub unmatched: Vec<String>,
-    /// What can be chosen, the worst first.
+    /// The domains to choose from, worst first.
     pub domains: Vec<Domain>,
 }

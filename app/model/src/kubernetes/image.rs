@@ -1,6 +1,6 @@
-//! An image's name, taken apart. Nothing is asked of a registry.
+//! Parses container image references. Never contacts a registry.
 
-/// Repository and tag of an image, `latest` where it names none; a port belongs to the registry.
+/// Splits an image into repository and tag. The tag defaults to `latest`, and a port counts as part of the registry.
 pub fn split(image: &str) -> (&str, &str) {
     match image.rsplit_once(':') {
         Some((repository, tag)) if !tag.contains('/') => (repository, tag),
@@ -8,13 +8,13 @@ pub fn split(image: &str) -> (&str, &str) {
     }
 }
 
-/// Where it is pulled from: the first part, if it is a host, else Docker's own registry.
+/// Returns the first component if it is a host, otherwise `docker.io`.
 pub fn registry(image: &str) -> &str {
     let host = image.split_once('/').map(|(host, _)| host);
     host.filter(|host| host.contains(['.', ':']) || *host == "localhost").unwrap_or("docker.io")
 }
 
-/// The name by which a node calls it: with its registry, `library` and a tag, whoever left them out.
+/// Returns the full name that a node reports, adding the default registry, `library` and tag if omitted.
 pub fn canonical(image: &str) -> String {
     let tag = if image.contains('@') || image != split(image).0 { "" } else { ":latest" };
     let host = registry(image);

@@ -1,49 +1,42 @@
-//! An object of an ensemble whole, as Kubernetes has it now: what a person would otherwise ask `kubectl get -o yaml` for.
+//! The current manifest of one of an ensemble's objects, as `kubectl get -o yaml` would show it.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, EnsembleStatus, Timestamp};
 
-/// Which object of the ensemble, as the URL has it.
+/// The URL parameters that select an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ManifestQuery {
-    /// Its kind: `Middleware`, `ZookeeperCluster`, `StatefulSet` or `Pod`.
+    /// `Middleware`, `ZookeeperCluster`, `StatefulSet` or `Pod`.
     pub kind: String,
-    /// Its name.
+    /// The object's name.
     pub object: String,
 }
 
-/// The object, without passwords, values of environment variables and what only machines read.
+/// A manifest without passwords, environment variable values and machine-only fields.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Manifest {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// All its objects, from the one that a person declares down to the pods.
+    /// All of the ensemble's objects, from the one that a user declares down to the pods.
     pub objects: Vec<ObjectRef>,
-    /// The one that is shown.
+    /// The displayed object.
     pub object: ObjectRef,
-    /// Its version in Kubernetes.
     pub resource_version: String,
-    /// It, as YAML.
     pub yaml: String,
-    /// When it was read.
     pub read_at: Timestamp,
 }
 
-/// An object by kind and name; its namespace is the ensemble's.
+/// A reference to an object in the ensemble's namespace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ObjectRef {
-    /// API group and version.
     pub api_version: String,
-    /// Kind.
     pub kind: String,
-    /// Name.
     pub name: String,
 }
 
 impl ObjectRef {
-    /// The objects of an ensemble that this panel reads, from the top down: nothing else of the namespace can be asked for.
+    /// Returns the ensemble's objects that Menagerie reads, top first. No other object in the namespace can be requested.
     pub fn all(status: &EnsembleStatus) -> Vec<Self> {
         let layers = status.chain.iter().filter(|layer| layer.known).map(|layer| Self {
             api_version: layer.api_version.clone(),
@@ -55,13 +48,13 @@ impl ObjectRef {
         layers.chain(pods).collect()
     }
 
-    /// The object that a person declares: the first of the chain that this panel reads.
+    /// Returns the object that a user declares: the first in the owner chain that Menagerie reads.
     pub fn top(status: &EnsembleStatus) -> Option<Self> {
         let top = status.chain.iter().find(|layer| layer.known)?;
         Some(Self { api_version: top.api_version.clone(), kind: top.kind.clone(), name: top.name.clone() })
     }
 
-    /// The way to it.
+    /// Returns the URL parameters that select this object.
     pub fn query(&self) -> ManifestQuery {
         ManifestQuery { kind: self.kind.clone(), object: self.name.clone() }
     }

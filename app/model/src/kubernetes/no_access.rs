@@ -1,50 +1,48 @@
-//! Why there is no way to a cluster's API server, where more is known than that it does not answer.
+//! Known reasons that a cluster's API server is inaccessible, other than a lack of response.
 
 use serde::{Deserialize, Serialize};
 
-/// What keeps the panel out. Nothing that a file or a program said stands in it: that may be a secret.
+/// The reason that Menagerie can't access a cluster. Contains no file content or plugin output, which might be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 pub enum NoAccess {
-    /// The API server does not accept who asks: a token or a certificate has ended, or never counted there.
+    /// The API server rejects the credentials: the token or certificate has expired or was never valid.
     #[error("the API server refuses the credentials (401)")]
     Refused,
-    /// A file is missing, or may not be read.
+    /// A file is missing or unreadable.
     #[error("{0} cannot be read")]
     File(String),
-    /// What is wrong in the kubeconfig, or in what Kubernetes gives to a pod.
+    /// The kubeconfig or the in-cluster configuration is invalid.
     #[error("the access cannot be used: {0}")]
     Unusable(String),
-    /// The program that signs in.
+    /// The exec credential plugin failed.
     #[error("the sign-in program {program} {end}")]
     Program {
-        /// As the kubeconfig names it.
+        /// The command, as written in the kubeconfig.
         program: String,
-        /// What became of it.
         end: ProgramEnd,
     },
 }
 
-/// What became of a program that should have signed in.
+/// How an exec credential plugin failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 pub enum ProgramEnd {
-    /// There is none of that name.
     #[error("is not installed")]
     Missing,
-    /// It ended with this code, or was killed.
+    /// The plugin exited with this code, or was killed (`None`).
     #[error("failed{}", .0.map(|code| format!(" with exit code {code}")).unwrap_or_default())]
     Failed(Option<i32>),
-    /// It has not ended yet.
+    /// The plugin is still running.
     #[error("does not end")]
     Hangs,
-    /// It ended well and said nothing that signs in.
+    /// The plugin succeeded but printed no credentials.
     #[error("gave no credentials")]
     Mute,
 }
 
 impl NoAccess {
-    /// Its key in REST.
+    /// Returns the key used in the REST API.
     pub fn key(&self) -> &'static str {
         match self {
             NoAccess::Refused => "credentials_refused",

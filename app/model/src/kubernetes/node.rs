@@ -1,5 +1,7 @@
-//! Nodes of a Kubernetes cluster, and what one pod asks of a node: which nodes could take it, and why the others could not. Only a definite no is told:
-//! amounts are compared with what a node has for pods in all, never with what is free.
+//! Kubernetes nodes and the scheduling requirements of a pod.
+//!
+//! A node is only ruled out if it definitely can't run the pod. Requests are compared with its allocatable resources, never with what is
+//! currently free.
 
 mod fit;
 mod terms;
@@ -14,26 +16,24 @@ pub use terms::{NodeTerms, Requirement};
 
 use crate::kubernetes::pod::{AntiAffinity, Toleration, TolerationEffect, ZONE};
 
-/// The taint that Kubernetes puts on a node that is cordoned, a moment after it was.
+/// The taint that Kubernetes adds shortly after a node is cordoned.
 pub const CORDONED: &str = "node.kubernetes.io/unschedulable";
 
-/// A node.
+/// The properties of a node that affect scheduling.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Node {
-    /// Its name.
     pub name: String,
-    /// Its labels.
     pub labels: BTreeMap<String, String>,
-    /// Its taints. Kubernetes taints nodes that are cordoned or not ready, too, and places pods by nothing else.
+    /// Includes the taints for cordoned and unready nodes, which are all that the scheduler considers of those states.
     pub taints: Vec<Taint>,
-    /// CPU that it has for pods, as Kubernetes writes it.
+    /// Allocatable CPU, as a Kubernetes quantity.
     pub cpu: Option<String>,
-    /// Memory that it has for pods.
+    /// Allocatable memory, as a Kubernetes quantity.
     pub memory: Option<String>,
 }
 
 impl Node {
-    /// The zone in which it says it is.
+    /// Returns the node's zone label.
     pub fn zone(&self) -> Option<&String> {
         self.labels.get(ZONE)
     }
@@ -41,25 +41,21 @@ impl Node {
 
 #[cfg(test)]
 impl Node {
-    /// A node of two cores and 4 GiB with these labels.
+    /// Creates a node with two cores, 4 GiB and these labels.
     pub fn labelled(labels: &[(&str, &str)]) -> Self {
         let labels = labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
         Self { labels, cpu: Some("2".into()), memory: Some("4Gi".into()), ..Self::default() }
     }
 }
 
-/// A taint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taint {
-    /// Its key.
     pub key: String,
-    /// Its value, where it has one.
     pub value: Option<String>,
-    /// What it does to pods that do not tolerate it.
     pub effect: TolerationEffect,
 }
 
-/// As kubectl writes it.
+/// Formats the taint in kubectl syntax.
 impl fmt::Display for Taint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let value = self.value.as_ref().map(|value| format!("={value}")).unwrap_or_default();
@@ -67,23 +63,21 @@ impl fmt::Display for Taint {
     }
 }
 
-/// What one pod of an ensemble asks of a node, as far as its template says.
+/// The scheduling requirements of an ensemble's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PodAsks {
     /// Labels that the node must have.
     pub selector: BTreeMap<String, String>,
-    /// Terms that the node must fulfil, all of them: those of the template.
+    /// The template's required node affinity. All entries must match.
     pub within: Vec<NodeTerms>,
-    /// The same for its volumes, which can only be reached from some nodes.
+    /// The node affinity of the pod's volumes. All entries must match.
     pub volumes: Vec<NodeTerms>,
-    /// Nodes that other members leave no room on, by name.
+    /// The names of the nodes ruled out by anti-affinity to other members.
     pub taken: BTreeSet<String>,
-    /// Taints that it tolerates.
     pub tolerations: Vec<Toleration>,
-    /// CPU that its server requests, as Kubernetes writes it.
+    /// The server's CPU request, as a Kubernetes quantity.
     pub cpu: Option<String>,
-    /// Memory that its server requests.
+    /// The server's memory request, as a Kubernetes quantity.
     pub memory: Option<String>,
-    /// How the pods keep away from each other.
     pub anti_affinity: Option<AntiAffinity>,
 }

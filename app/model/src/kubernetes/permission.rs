@@ -1,4 +1,4 @@
-//! What Kubernetes lets the panel do, in the words of `kubectl auth can-i`. Roles of people are another matter: see `access`.
+//! Menagerie's Kubernetes permissions, in the syntax of `kubectl auth can-i`. See `access` for user roles.
 
 use std::{borrow::Cow, fmt};
 
@@ -7,16 +7,14 @@ use serde::{Deserialize, Serialize};
 /// A verb on a kind of object: `watch events`, `patch statefulsets.apps`, `get pods/portforward`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Permission {
-    /// Kubernetes' verb.
     pub verb: Cow<'static, str>,
-    /// The API group; empty for the core.
+    /// The API group. Empty for the core group.
     pub group: Cow<'static, str>,
-    /// The plural, with the subresource where it is one.
+    /// The plural resource name, with the subresource if any.
     pub resource: Cow<'static, str>,
 }
 
 impl Permission {
-    /// One that is known beforehand.
     pub const fn of(verb: &'static str, group: &'static str, resource: &'static str) -> Self {
         Self { verb: Cow::Borrowed(verb), group: Cow::Borrowed(group), resource: Cow::Borrowed(resource) }
     }

@@ -1,4 +1,4 @@
-//! Words of a pod that what is and what is asked for share: its fields, and what it says of nodes.
+//! Pod fields and scheduling types, shared by the observed state and by requested changes.
 
 mod anti_affinity;
 mod key;

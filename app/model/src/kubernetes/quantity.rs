@@ -1,4 +1,4 @@
-//! Kubernetes quantities (`500m`, `1.5`, `512Mi`, `2G`, `1e9`), read as the API server reads them. Nothing is rounded away silently.
+//! Parses Kubernetes quantities (`500m`, `1.5`, `512Mi`, `2G`, `1e9`) as the API server does. No amount is silently rounded away.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Quantity(u128);
 
-/// Whole units, else thousandths: digits and nothing else that YAML could misread.
+/// Formats as whole units, or else as thousandths, so that YAML can't misread the value.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0.is_multiple_of(1000) { write!(f, "{}", self.0 / 1000) } else { write!(f, "{}m", self.0) }
@@ -14,33 +14,30 @@ impl fmt::Display for Quantity {
 }
 
 impl Quantity {
-    /// So many whole units.
     pub const fn of(units: u64) -> Self {
         Self(units as u128 * 1000)
     }
 
-    /// So many thousandths.
     pub const fn of_milli(thousandths: u64) -> Self {
         Self(thousandths as u128)
     }
 
-    /// So many mebibytes.
     pub const fn of_mib(mib: u64) -> Self {
         Self::of(mib << 20)
     }
 
-    /// Whole units in it, rounded up.
+    /// Returns whole units, rounded up.
     pub const fn units(self) -> u64 {
         let units = self.0.div_ceil(1000);
         if units > u64::MAX as u128 { u64::MAX } else { units as u64 }
     }
 
-    /// Whole mebibytes in it, rounded down.
+    /// Returns whole MiB, rounded down.
     pub const fn mib(self) -> u64 {
         (self.0 / 1000 / (1 << 20)) as u64
     }
 
-    /// Reads a quantity; `None` for anything that the API server would refuse, for negative amounts, and above a few exbibytes.
+    /// Parses a quantity. Returns `None` if the API server would reject it, or if it is negative or too large.
     pub fn parse(text: &str) -> Option<Self> {
         let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
         let (number, suffix) = text.split_at(end);
@@ -50,12 +47,12 @@ impl Quantity {
         }
         let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
         let scale = 10_u128.pow(fraction.len() as u32);
-        // Kubernetes rounds what is finer than a thousandth up; so does this.
+        // Like Kubernetes, round up anything finer than a thousandth.
         Some(Self((digits.checked_mul(factor(suffix)?)?).div_ceil(scale)))
     }
 }
 
-/// Thousandths in one unit with this suffix.
+/// Returns the suffix's multiplier, in thousandths.
 fn factor(suffix: &str) -> Option<u128> {
     let binary = |power: u32| 1000_u128 << (10 * power);
     let decimal = |power: u32| 1000 * 1000_u128.pow(power);

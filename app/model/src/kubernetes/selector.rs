@@ -1,4 +1,4 @@
-//! Labels that an ensemble must have, as kubectl takes them: `team=orders,tier!=test,backup`.
+//! Label selectors for ensembles, in kubectl syntax: `team=orders,tier!=test,backup`.
 
 use std::{collections::BTreeMap, fmt, str::FromStr};
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// The labels of an object.
 pub type Labels = BTreeMap<String, String>;
 
-/// Terms, all of which must hold. Without any, everything is selected.
+/// A list of terms that must all match. An empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Selector(Vec<Term>);
@@ -15,26 +15,25 @@ pub struct Selector(Vec<Term>);
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Term {
     key: String,
-    /// Any, without one.
+    /// `None` matches any value.
     value: Option<String>,
     is_negated: bool,
 }
 
-/// A text that is no selector.
+/// The error for a string that isn't a valid selector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected labels like `team=orders,tier!=test`")]
 pub struct SelectorFault;
 
-/// Characters of a selector.
+/// Maximum length of a selector, in bytes.
 const LONGEST: usize = 1_000;
 
 impl Selector {
-    /// Whether it asks for nothing.
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether an object with these labels is meant.
+    /// Returns whether an object with these labels matches.
     pub fn selects(&self, labels: &Labels) -> bool {
         let is_there = |term: &Term| labels.get(&term.key).is_some_and(|value| term.value.as_ref().is_none_or(|wanted| wanted == value));
         self.0.iter().all(|term| is_there(term) != term.is_negated)

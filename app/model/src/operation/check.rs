@@ -1,4 +1,4 @@
-//! What steps wait for, with the evidence.
+//! The conditions that steps wait for, and their evidence.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,65 +7,59 @@ use crate::Timestamp;
 /// A condition with its newest evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
-    /// What must hold.
     pub condition: Condition,
-    /// Whether it holds.
     pub met: bool,
     /// Figures and ids, not sentences: `uid 7c1f… → a90b…`, `212 behind`.
     pub evidence: String,
-    /// When that was seen.
+    /// When the evidence was observed.
     pub at: Timestamp,
 }
 
-/// What a step waits for.
+/// A condition that a step waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Condition {
     /// The guards still pass.
     GuardsPass,
-    /// The pods' disruption budget allows that one goes. Only named while it does not.
+    /// The PodDisruptionBudget allows an eviction. Only listed while unmet.
     BudgetAllows,
-    /// The pod is a new one and Ready.
+    /// The pod has been replaced and is Ready.
     NewPodReady,
-    /// `srvr` answers leader, follower or observer.
+    /// `srvr` reports leader, follower or observer.
     AnswersSrvr,
     /// The leader counts every other voter as synced.
     SyncedWithLeader,
-    /// It holds at least what was held before its pod went.
+    /// The member has at least the data that existed before its pod was removed.
     DataKept,
-    /// Its zxid has reached the leader's as noted when it came up.
+    /// The member has reached the zxid that the leader had when the member started.
     ZxidReached,
     /// Exactly one leader, and the same voters as before.
     OneLeader,
-    /// It holds about as many znodes as the leader.
+    /// The member has about as many znodes as the leader.
     ZnodeCountEqual,
-    /// All of that for ten seconds.
+    /// The other conditions have held for ten seconds.
     Steady,
-    /// The objects are written.
     ObjectsWritten,
-    /// The pods are there.
+    /// The pods exist.
     PodsStarted,
-    /// The wanted number of voters serves under one leader.
+    /// The desired number of voters is serving under one leader.
     VotersServe,
-    /// The voting view has, or no longer has, the member.
+    /// The member has joined or left the voting view, as planned.
     VotingView,
-    /// The pod is gone.
     PodGone,
-    /// The volume is gone.
     VolumeGone,
-    /// The operator's object declares the wanted number of members.
+    /// The operator's object declares the desired number of members.
     NumberWritten,
-    /// The operator's own status says what the members say: before that, the next number must not be written.
+    /// The operator's status agrees with the members. The next size must not be written before then.
     OwnerCaughtUp,
-    /// The object is gone.
     ObjectGone,
     /// All pods of the ensemble are gone.
     PodsGone,
-    /// The template names the wanted image, and its controller has seen it.
+    /// The template has the desired image, and its controller has observed it.
     ImageWritten,
-    /// Every pod runs the wanted image.
+    /// Every pod runs the desired image.
     PodsRenewed,
-    /// `srvr` names the wanted version.
+    /// `srvr` reports the desired version.
     VersionAnswered,
     /// The ConfigMap that members read has the new values.
     SettingsWritten,
@@ -73,22 +67,21 @@ pub enum Condition {
     TemplateWritten,
     /// The pod itself has the new values.
     PodAsWritten,
-    /// The object says that no member is wanted, or that they are wanted again.
+    /// The object declares the ensemble stopped or running, as planned.
     OrderWritten,
-    /// Every claim is still there.
+    /// Every claim still exists.
     VolumesStay,
-    /// The operator's object says that no upgrade is under way, and that none has failed.
+    /// The operator's status shows no running or failed upgrade.
     StatusCleared,
-    /// The object has no such finalizer any more.
     FinalizerRemoved,
-    /// Whoever runs the ensemble is told to restart its members.
+    /// The trigger that makes the owner restart the members is written.
     TriggerWritten,
-    /// A pod is another one, or a revision: somebody acts on that.
+    /// A pod or the revision has changed, so the owner is acting on the trigger.
     RestartBegun,
-    /// So many of the planned pods are other ones, whose servers serve.
+    /// The expected number of pods have been replaced and are serving.
     PodsReplaced,
-    /// What was written for nothing is removed again.
+    /// A trigger that had no effect has been removed.
     TriggerTakenBack,
-    /// Its operator acts on what was written. Only named while it does not.
+    /// The operator is acting on the change. Only listed while unmet.
     OwnerActs,
 }

@@ -1,9 +1,9 @@
-//! The order of steps that have not begun.
+//! Reorders the steps that haven't started.
 
 use super::{StepRecord, StepState};
 use crate::{MyId, plan::Step};
 
-/// Puts the restart of the member that leads now behind all others that have not begun, when leadership has moved since the plan was made.
+/// Moves the current leader's restart after all other pending restarts, in case the leader has changed since planning.
 pub fn leader_last(steps: &mut [StepRecord], leader: MyId) {
     let mut waiting: Vec<usize> = Vec::new();
     for (index, record) in steps.iter_mut().enumerate() {

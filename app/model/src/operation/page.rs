@@ -1,14 +1,14 @@
-//! Pages of operations: one, and a list of them.
+//! Data of the operation list and of an operation's page.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleStatus, Operation, Timestamp, action::ActionKind, operation::OperationRow};
 
-/// What the URL of the list asks for.
+/// The URL parameters of the operation list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OperationQuery {
-    /// A state's word; empty for all.
+    /// The key of a state; empty for all.
     pub state: String,
     /// `cluster/namespace/name`; empty for all.
     pub ensemble: String,
@@ -21,30 +21,29 @@ pub struct OperationQuery {
 pub struct OperationsPage {
     /// At most 50.
     pub rows: Vec<OperationRow>,
-    /// Rows that match.
+    /// Number of matching rows on all pages.
     pub matched: u32,
     /// This page, from 1.
     pub page: u32,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
-/// All that the operation's page shows.
+/// The content of an operation's page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct OperationPage {
-    /// The operation.
     pub operation: Operation,
-    /// The ensemble as it is now; `None` when it is not (yet, or any more) there.
+    /// The ensemble's current status. `None` if it doesn't exist yet or no longer does.
     pub status: Option<EnsembleStatus>,
-    /// The deed that leads back from it, where it came to nothing and one does.
+    /// The action that recovers from an unsuccessful operation, if there is one.
     #[serde(default)]
     pub way_out: Option<ActionKind>,
-    /// The server's clock when this was made.
+    /// Server time when the page was built.
     pub now: Timestamp,
 }
 
 impl OperationPage {
-    /// The same page once nothing has been heard since then. What was recorded stays; how the members are is unknown.
+    /// Marks the ensemble's status as unknown, because no update has arrived since `since`. The recorded progress stays.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         Self { status: self.status.map(|status| status.unknown_since(since)), ..self }
     }

@@ -1,27 +1,26 @@
-//! Where an operation stands, and what people wish of it.
+//! The states of an operation, and the requests by which users control it.
 
 use serde::{Deserialize, Serialize};
 
-/// Where an operation stands.
+/// The lifecycle state of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OperationState {
-    /// Recorded; no engine has taken it yet.
+    /// Recorded, but not yet claimed by an engine.
     Queued,
     /// An engine holds its lease.
     Running,
-    /// A person, or a guard that no longer passes, stopped it between two steps.
+    /// Stopped between two steps, by a user or by a guard that no longer passes.
     Paused,
-    /// Every step has its evidence.
+    /// Every step completed with evidence.
     Succeeded,
-    /// A step could not be done; what was done stays.
+    /// A step failed. Earlier changes aren't rolled back.
     Failed,
-    /// A person ended it between two steps.
+    /// Ended by a user between two steps.
     Aborted,
 }
 
 impl OperationState {
-    /// All of them.
     pub const ALL: [OperationState; 6] = [
         OperationState::Queued,
         OperationState::Running,
@@ -31,7 +30,7 @@ impl OperationState {
         OperationState::Aborted,
     ];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             OperationState::Queued => "queued",
@@ -43,34 +42,32 @@ impl OperationState {
         }
     }
 
-    /// The state with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|s| s.key() == key)
     }
 
-    /// Whether it still holds its ensemble: no second operation may start.
+    /// Returns whether the operation still locks its ensemble against other operations.
     pub const fn open(self) -> bool {
         matches!(self, OperationState::Queued | OperationState::Running | OperationState::Paused)
     }
 }
 
-/// What people asked of a running operation; carried out between two steps.
+/// A user's request to an open operation. It takes effect between two steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OperationWish {
-    /// Stop after the running step.
+    /// Pause after the current step.
     Pause,
-    /// Go on.
+    /// Resume.
     Continue,
-    /// End after the running step.
+    /// End after the current step.
     Abort,
 }
 
 impl OperationWish {
-    /// All of them.
     pub const ALL: [OperationWish; 3] = [OperationWish::Pause, OperationWish::Continue, OperationWish::Abort];
 
-    /// The word in URLs and in the database.
+    /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
         match self {
             OperationWish::Pause => "pause",
@@ -79,7 +76,6 @@ impl OperationWish {
         }
     }
 
-    /// The wish with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|w| w.key() == key)
     }

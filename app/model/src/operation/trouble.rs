@@ -1,4 +1,4 @@
-//! Why operations stop by themselves.
+//! The reasons that an operation stops without a user's request.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,34 +8,69 @@ use crate::{
     plan::GuardFact,
 };
 
-/// Why an operation stopped by itself.
+/// The reason that an operation failed or paused itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trouble {
-    /// Kubernetes refused; its own sentence.
-    KubernetesRefused { message: String },
-    /// The object was changed by someone else since the plan.
-    Conflict { object: String },
-    /// ZooKeeper refused a reconfig; its error's name.
-    ReconfigRefused { error: String },
-    /// A condition did not come within its time.
-    TimedOut { condition: Condition, after_s: u32 },
-    /// A guard no longer passes: nothing more was done.
-    GuardFailed { fact: GuardFact },
-    /// This leader holds less than the ensemble did before the operation took a pod away.
-    DataLost { pod: String, before: Held, after: Held },
-    /// The ensemble is gone.
+    /// Kubernetes refused a request with this message.
+    KubernetesRefused {
+        message: String,
+    },
+    /// Another client modified the object after planning.
+    Conflict {
+        object: String,
+    },
+    /// ZooKeeper refused a `reconfig`. `error` is the name of its error code.
+    ReconfigRefused {
+        error: String,
+    },
+    /// A condition wasn't met in time.
+    TimedOut {
+        condition: Condition,
+        after_s: u32,
+    },
+    /// A guard no longer passes, so no further change was made.
+    GuardFailed {
+        fact: GuardFact,
+    },
+    /// This leader has less data than the ensemble had before the operation removed a pod.
+    DataLost {
+        pod: String,
+        before: Held,
+        after: Held,
+    },
     EnsembleGone,
-    /// Its operator did nothing for as long as was waited.
-    OwnerIdle { trouble: OwnerTrouble },
-    /// The object is marked for deletion, and these finalizers keep it: whoever answers for them does not.
-    DeletionHangs { object: String, finalizers: Vec<String> },
-    /// Nobody acted on what should restart the members of this object; what of that was removed again.
-    TriggerUnheard { object: String, after_s: u32, removed: Vec<String> },
-    /// No node takes a new pod; Kubernetes' own sentence.
-    PodNotPlaced { pod: String, message: String },
-    /// A new pod has other values than were written.
-    PodNotAsWritten { pod: String, has: String },
-    /// A pod cannot get the new image; Kubernetes' own reason. `object` is where the image stands, `ZookeeperCluster zk-orders` for one, and
-    /// `driver` who runs it.
-    ImageNotPulled { driver: DriverKind, object: String, pod: String, image: String, reason: String },
+    /// The operator didn't act before the timeout.
+    OwnerIdle {
+        trouble: OwnerTrouble,
+    },
+    /// The object is marked for deletion, but the controllers of these finalizers don't remove them.
+    DeletionHangs {
+        object: String,
+        finalizers: Vec<String>,
+    },
+    /// Nothing acted on the object's restart trigger. `removed` lists what was cleaned up.
+    TriggerUnheard {
+        object: String,
+        after_s: u32,
+        removed: Vec<String>,
+    },
+    /// No node can run a new pod. The message comes from Kubernetes.
+    PodNotPlaced {
+        pod: String,
+        message: String,
+    },
+    /// A new pod doesn't have the values that were written.
+    PodNotAsWritten {
+        pod: String,
+        has: String,
+    },
+    /// A pod can't pull the new image. `reason` comes from Kubernetes. `object` declares the image, for example `ZookeeperCluster
+    /// zk-orders`, and `driver` manages that object.
+    ImageNotPulled {
+        driver: DriverKind,
+        object: String,
+        pod: String,
+        image: String,
+        reason: String,
+    },
 }

@@ -1,68 +1,64 @@
-//! What a dry check of an uploaded archive found. The platform itself reads a package only after it has taken the one before it away.
+//! The result of a dry run on an uploaded package. The platform itself only reads a package after it has uninstalled the previous one.
 
 use serde::{Deserialize, Serialize};
 
 use super::PackageFault;
 use crate::EnsembleName;
 
-/// What a package is, what it would replace, and everything that is wrong with it.
+/// A package's contents, the package that it would replace, and all of its errors.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackageCheck {
     /// The cluster that it was checked for.
     pub cluster: String,
-    /// The name that its Secret would have; empty where its metadata cannot be read.
+    /// The name that the Secret would have. Empty if the metadata can't be read.
     pub name: String,
-    /// What it is a package of.
+    /// The middleware that the package installs.
     pub component: String,
-    /// Its version.
     pub version: String,
-    /// Versions of ZooKeeper that it is for.
+    /// The supported ZooKeeper versions.
     pub app_versions: Vec<String>,
-    /// Files in it.
+    /// Number of files in the archive.
     pub files: usize,
-    /// Bytes in the Secret.
+    /// The size in the Secret, in bytes.
     pub packed: usize,
     /// SHA-256 of those bytes, as hex.
     pub sha256: String,
-    /// Objects that it brings, as kind and name.
+    /// The kind and name of each object in the package.
     pub brings: Vec<String>,
-    /// Definitions that the platform would write over whatever is there, by name.
+    /// The names of the definitions that the platform would overwrite unconditionally.
     pub definitions: Vec<String>,
-    /// The package that is enabled now, which the platform takes away first.
+    /// The enabled package, which the platform uninstalls first.
     pub replaces: Option<Replaced>,
-    /// Everything that is wrong. Only without any of them can it be published.
+    /// Must be empty for the package to be published.
     pub faults: Vec<PackageFault>,
 }
 
 /// The package that would be replaced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replaced {
-    /// Its name.
     pub name: String,
-    /// Ensembles that name it. They go on being changed by it.
+    /// The ensembles that use this package. They are still updated through it afterwards.
     pub users: Vec<EnsembleName>,
-    /// Baselines of it that the new one does not have: no new ensemble could be made of them.
+    /// The baselines that the new package lacks. No new ensemble could be created from them.
     pub lacks: Vec<String>,
 }
 
-/// The page that publishes.
+/// The page that publishes a package.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PublishPage {
-    /// Where to.
     pub cluster: String,
     /// The namespace of the Secrets.
     pub namespace: String,
-    /// The longest upload, in bytes.
+    /// The maximum upload size.
     pub most: usize,
     /// The archive that was just uploaded.
     pub reviewed: Option<Reviewed>,
 }
 
-/// An archive that was just uploaded.
+/// An uploaded archive and the result of checking it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reviewed {
-    /// What was found.
     pub check: PackageCheck,
-    /// The bytes for the Secret as text, so that any replica can go on; empty unless it can be published.
+    /// The Secret's bytes encoded as text, so that any replica can publish them. Empty if the package can't be published.
     pub archive: String,
 }

@@ -1,4 +1,4 @@
-//! What can be done about a package that is there: planned from its Secret as it is now, confirmed, and recorded before and after.
+//! Actions on an existing package. Each is planned from the current Secret, confirmed, and audited before and after.
 
 mod planned;
 
@@ -6,25 +6,24 @@ use serde::{Deserialize, Serialize};
 
 use super::PackageState;
 
-/// A change of a package.
+/// An action on a package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PackageDeed {
-    /// Asks the platform to install it.
+    /// Requests an install.
     Enable,
-    /// Asks the platform to take away what it brought.
+    /// Requests an uninstall.
     Disable,
-    /// Deletes its Secret, and with it everything.
+    /// Deletes the Secret and everything created from it.
     Remove,
-    /// Puts one out of the way that could not be installed, and enables the one that served before where none serves now.
+    /// Clears a failed install, and re-enables the previous package if none is enabled.
     Heal,
 }
 
 impl PackageDeed {
-    /// All of them.
     pub const ALL: [PackageDeed; 4] = [PackageDeed::Enable, PackageDeed::Disable, PackageDeed::Remove, PackageDeed::Heal];
 
-    /// The word in addresses and in REST.
+    /// Returns the key used in URLs and in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             PackageDeed::Enable => "enable",
@@ -34,12 +33,11 @@ impl PackageDeed {
         }
     }
 
-    /// The deed with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|deed| deed.key() == key)
     }
 
-    /// Whether it is of use in a state.
+    /// Returns whether the action makes sense for a package in `state`.
     pub const fn suits(self, state: PackageState) -> bool {
         match self {
             PackageDeed::Enable => matches!(state, PackageState::Disabled),
@@ -49,76 +47,75 @@ impl PackageDeed {
         }
     }
 
-    /// Whether it takes something away that others may need.
+    /// Returns whether the action removes something that others might need.
     pub const fn takes(self) -> bool {
         !matches!(self, PackageDeed::Enable)
     }
 }
 
-/// What the address of a deed's page and of its form names.
+/// The URL parameters of a package action's page and form.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct PackageQuery {
     pub cluster: String,
     pub package: String,
-    /// A deed's word.
+    /// The key of an action.
     pub deed: String,
 }
 
-/// What a deed would do.
+/// The preview of a package action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackagePlan {
     pub cluster: String,
-    /// Where the Secret is.
+    /// The namespace of the Secret.
     pub namespace: String,
     pub package: String,
     pub deed: PackageDeed,
-    /// In this order.
+    /// In execution order.
     pub writes: Vec<PackageWrite>,
-    /// What serves new ensembles now and would be taken away; none where nothing does, or it stays.
+    /// The enabled package that this action would replace, if any.
     pub replaces: Option<String>,
-    /// What stands in the way.
     pub obstacle: Option<PackageObstacle>,
-    /// The version of the Secret that was seen: another one is another plan.
+    /// The observed version of the Secret. The plan is outdated once it changes.
     pub seen: String,
 }
 
-/// One write.
+/// One write to Kubernetes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum PackageWrite {
-    /// An annotation on a Secret, by which the platform is asked.
+    /// Adds an annotation that requests an action from the platform.
     Annotate { secret: String, annotation: String },
-    /// The order to install it is taken off a Secret: while it stands, the platform tries again at each start, and takes away who serves.
+    /// Removes the install annotation. While it exists, the platform retries at every start and uninstalls the enabled package.
     TakeBack { secret: String },
-    /// A Secret is deleted; the platform collects what came of it.
+    /// Deletes a Secret. The platform garbage-collects the objects created from it.
     Delete { secret: String },
 }
 
-/// Why a deed cannot be done.
+/// The reason that a package action isn't possible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum PackageObstacle {
-    /// It is in a state in which that makes no sense.
+    /// The action doesn't apply in this state.
     State { state: PackageState },
-    /// Ensembles or operators name it: without it they can be neither changed nor deleted.
+    /// Ensembles or operators use the package, and couldn't be changed or deleted without it.
     Used { by: Vec<String> },
-    /// There is no other package that could serve in its place.
+    /// No other package could be enabled instead.
     NothingElse,
     /// No package is enabled.
     NothingEnabled,
     /// The ensemble has that package already.
     SamePackage,
-    /// Another version was asked for and is not taken in.
+    /// An update to this version was requested but hasn't been applied.
     Pending { version: String },
-    /// No other version was asked for.
+    /// No update was requested.
     NothingAsked,
-    /// OpenSaola does not run the ensemble.
+    /// OpenSaola doesn't manage the ensemble.
     NotOfThePlatform,
 }
 
 impl PackagePlan {
-    /// The package that would serve afterwards, where it is another one.
+    /// Returns the other package that this plan enables, if any.
     pub fn heir(&self) -> Option<&str> {
         self.writes.iter().find_map(|write| match write {
             PackageWrite::Annotate { secret, .. } if *secret != self.package => Some(secret.as_str()),
@@ -126,7 +123,7 @@ impl PackagePlan {
         })
     }
 
-    /// Packages whose order to be installed is taken back.
+    /// Returns the packages whose install request this plan cancels.
     pub fn taken_back(&self) -> impl Iterator<Item = &str> {
         self.writes.iter().filter_map(|write| match write {
             PackageWrite::TakeBack { secret } => Some(secret.as_str()),

@@ -1,64 +1,96 @@
-//! What can be wrong with a package, file by file. The words for it stand in the catalogue.
+//! Validation errors of a package. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
-/// Something that is wrong, and where.
+/// A validation error and the file in which it was found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackageFault {
     /// The file within the package; empty for the archive itself.
     pub file: String,
-    /// What.
     pub wrong: PackageWrong,
 }
 
-/// What can be wrong with a package.
+/// The reason why a package is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum PackageWrong {
-    /// Not a tar, plain or packed with gzip or zstd; or a broken one.
-    Unreadable { why: String },
-    /// It unpacks to more bytes than any package has.
-    TooLarge { most: u64 },
-    /// It has more files than any package has.
-    TooManyFiles { most: usize },
-    /// Packed, it does not fit into a Secret.
-    TooLargeForASecret { most: usize },
-    /// A path that leaves the package.
+    /// The archive is corrupt, or isn't a tar (plain, gzip or zstd).
+    Unreadable {
+        why: String,
+    },
+    /// The unpacked size exceeds the limit, in bytes.
+    TooLarge {
+        most: u64,
+    },
+    TooManyFiles {
+        most: usize,
+    },
+    /// The compressed package doesn't fit into a Secret.
+    TooLargeForASecret {
+        most: usize,
+    },
+    /// A path points outside the package.
     Path,
     /// A link or a device.
     NotAFile,
-    /// The file is not there.
+    /// A required file is missing.
     Missing,
     /// Not UTF-8.
     NotText,
-    /// Not one document of YAML.
-    NotYaml { why: String },
-    /// A field of the metadata is missing, or is not what it has to be.
-    Field { field: String, takes: String },
-    /// A package of something else.
-    OtherComponent { component: String },
-    /// Another kind than belongs into the folder.
-    Kind { found: String, wanted: String },
-    /// The platform finds objects by the text `kind: …`, which this file writes otherwise.
-    KindNotPlain { text: String },
-    /// No name, or none that Kubernetes takes.
-    Name { found: String },
-    /// Two objects of one kind have one name; the other stands in that file.
-    Twice { other: String },
-    /// It names an object that the package does not have.
-    Unknown { object: String },
-    /// The package lacks an object without which nothing is made of it.
-    Lacks { object: String },
-    /// A template that cannot be read.
-    Template { fault: TemplateFault },
-    /// A definition whose name is not its plural and group.
-    DefinitionName { wanted: String },
-    /// A package of that name and version is there already. Published packages never change: give it another version.
-    Exists { name: String },
+    /// Not a single YAML document.
+    NotYaml {
+        why: String,
+    },
+    /// A metadata field is missing or invalid.
+    Field {
+        field: String,
+        takes: String,
+    },
+    /// The package isn't for ZooKeeper.
+    OtherComponent {
+        component: String,
+    },
+    /// The object's kind doesn't match its folder.
+    Kind {
+        found: String,
+        wanted: String,
+    },
+    /// OpenSaola finds objects by the literal text `kind: …`, and this file formats it differently.
+    KindNotPlain {
+        text: String,
+    },
+    /// The name is missing or isn't a valid Kubernetes name.
+    Name {
+        found: String,
+    },
+    /// The file `other` has an object of the same kind and name.
+    Twice {
+        other: String,
+    },
+    /// The file refers to an object that isn't in the package.
+    Unknown {
+        object: String,
+    },
+    /// The package lacks a required object.
+    Lacks {
+        object: String,
+    },
+    /// A template can't be parsed.
+    Template {
+        fault: TemplateFault,
+    },
+    /// A CRD isn't named `<plural>.<group>`.
+    DefinitionName {
+        wanted: String,
+    },
+    /// A package with this name and version already exists. Published packages are immutable, so this one needs a new version.
+    Exists {
+        name: String,
+    },
 }
 
 impl PackageWrong {
-    /// The word in REST.
+    /// Returns the value used in the REST API.
     pub const fn key(&self) -> &'static str {
         match self {
             PackageWrong::Unreadable { .. } => "unreadable",
@@ -85,7 +117,7 @@ impl PackageWrong {
     }
 }
 
-/// What is wrong with a template.
+/// A syntax error in a Go template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum TemplateFault {
@@ -93,6 +125,6 @@ pub enum TemplateFault {
     Open { text: String },
     /// `if`, `range`, `with`, `define` or `block` without `end`.
     NoEnd { word: String },
-    /// `end` or `else` without one of those.
+    /// `end` or `else` outside a block.
     Stray { word: String },
 }

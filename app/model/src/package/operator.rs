@@ -1,5 +1,7 @@
-//! MiddlewareOperators: what runs the ensembles that are made of a package. Making one writes the package's definition over the cluster's and binds
-//! rights under its name, so each change is planned from what is there, confirmed, and recorded before and after.
+//! MiddlewareOperators, which manage the ensembles created from a package.
+//!
+//! Creating one overwrites the cluster's CRD with the package's and creates RBAC bindings under the operator's name. Each change is
+//! therefore planned from the current state, confirmed, and audited before and after.
 
 mod beside;
 mod check;
@@ -16,78 +18,74 @@ pub use topology::Topology;
 
 use crate::action::create::{CreateFault, platform::is_watched};
 
-/// An operator that the platform runs.
+/// An operator that OpenSaola runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorRow {
     pub namespace: String,
     pub name: String,
-    /// The package that it is of.
     pub package: String,
-    /// The baseline that it is made from.
     pub baseline: String,
-    /// The namespaces whose ensembles it runs; none where it runs those of all.
+    /// The watched namespaces. Empty means all.
     pub watches: Vec<String>,
-    /// Whether its pods are ready: its own state says so before any of them is there.
+    /// Whether its pods are ready. The object's own state can't be used, because it reports ready before any pod exists.
     pub is_ready: bool,
     /// The operator in its namespace that holds their shared lock, if the lock was read. This one does nothing meanwhile.
     #[serde(default)]
     pub waits_for: Option<String>,
-    /// Whether the platform has taken in what is declared now. Until then its pods may be those of before.
+    /// Whether OpenSaola has reconciled the current spec. Until then the pods may be the old ones.
     pub is_current: bool,
-    /// Whether it is being deleted.
     pub is_leaving: bool,
-    /// Whether an upgrade took away fields of its own and they were not written back yet.
+    /// Whether an upgrade dropped its overrides and they haven't been restored yet.
     pub is_unfinished: bool,
-    /// Pods that are available, of those that it has: `1/1`.
+    /// Available and total pods, such as `1/1`.
     pub available: String,
-    /// What the platform found out about its pods, in its own words.
+    /// OpenSaola's diagnosis of the pods, verbatim.
     pub runtime: String,
-    /// Why the platform could not do what is declared, in its own words; empty where it could.
+    /// OpenSaola's reason for failing to apply the spec, verbatim. Empty on success.
     pub trouble: String,
-    /// A version that was asked for and is not taken in.
+    /// A requested version that OpenSaola hasn't applied.
     pub asked: Option<String>,
-    /// What can be asked for now, by whoever looks.
+    /// The actions currently available to the viewer.
     pub deeds: Vec<OperatorDeed>,
 }
 
 impl OperatorRow {
-    /// Whether it runs the ensembles of a namespace.
+    /// Returns whether it manages the ensembles of `namespace`.
     pub fn acts_in(&self, namespace: &str) -> bool {
         is_watched(&self.watches, namespace)
     }
 
-    /// `namespace/name`.
+    /// Returns `namespace/name`.
     pub fn full(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
     }
 }
 
-/// The namespaces that such a variable names, with commas between; none for all of them. One that is left empty between two commas is all of them,
-/// too, as operators read it.
+/// Parses a comma-separated `WATCH_NAMESPACE` value. An empty result means all namespaces.
+///
+/// Operators treat any empty entry as all namespaces, so this does too.
 pub fn watched(told: &str) -> Vec<String> {
     let named: Vec<String> = told.split(',').map(|namespace| namespace.trim().to_owned()).collect();
     if named.iter().any(String::is_empty) { Vec::new() } else { named }
 }
 
-/// A change of an operator.
+/// A change to an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OperatorDeed {
-    /// Makes one.
     Create,
-    /// Gives it the package that is enabled, and its own fields back, which that takes away.
+    /// Moves it to the enabled package, then restores the overrides that this drops.
     Upgrade,
-    /// Ends an upgrade that did not come to its end: what hangs is taken back, and its own fields are written again.
+    /// Cleans up an unfinished upgrade: cancels the pending request and restores the overrides.
     Restore,
-    /// Deletes it.
     Remove,
 }
 
 impl OperatorDeed {
-    /// Those that can be done to one that is there.
+    /// The actions for an existing operator.
     pub const OF_ONE: [OperatorDeed; 3] = [OperatorDeed::Restore, OperatorDeed::Upgrade, OperatorDeed::Remove];
 
-    /// The word in addresses and in REST.
+    /// Returns the value used in URLs and the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             OperatorDeed::Create => "create",
@@ -97,12 +95,12 @@ impl OperatorDeed {
         }
     }
 
-    /// The deed of one that is there with that word.
+    /// Parses the key of an action for an existing operator.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::OF_ONE.into_iter().find(|deed| deed.key() == key)
     }
 
-    /// Whether it is of use now, where that package is enabled.
+    /// Returns whether the action applies to the operator, given the name of the enabled package.
     pub fn suits(self, row: &OperatorRow, enabled: Option<&str>) -> bool {
         let is_older = enabled.is_some_and(|enabled| enabled != row.package);
         match self {
@@ -114,26 +112,25 @@ impl OperatorDeed {
     }
 }
 
-/// What the address of a deed's page and of its form names.
+/// The URL parameters of an action's page and form.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OperatorQuery {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    /// A deed's word.
+    /// The action's key.
     pub deed: String,
 }
 
-/// The page that makes one: the form with its faults, and the plan once there are none and a review was asked for.
+/// The page for creating an operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorPage {
     /// The cluster's namespaces.
     pub namespaces: Vec<String>,
-    /// What was typed.
     pub form: OperatorForm,
-    /// What is wrong with it; empty on the first visit.
+    /// Validation errors. Empty on the first visit.
     pub faults: Vec<CreateFault>,
-    /// The review.
+    /// The plan, once the form is valid and a review was requested.
     pub plan: Option<OperatorPlan>,
 }

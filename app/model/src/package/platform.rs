@@ -1,26 +1,25 @@
-//! What the platform was asked to do.
+//! OpenSaola's `MiddlewareAction`s.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp};
 
-/// Something that the platform was asked to do to an ensemble. It collects that ten minutes after its end; what this panel saw of it is kept.
+/// An action that OpenSaola was requested to run on an ensemble.
+///
+/// OpenSaola garbage-collects the object ten minutes after it ends. Menagerie retains the last state that it saw.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionRow {
-    /// Its object's uid.
     pub uid: String,
-    /// To which ensemble.
     pub ensemble: EnsembleName,
-    /// Its own name.
     pub name: String,
-    /// The baseline that says what it does.
+    /// The baseline that defines the action.
     pub baseline: String,
-    /// When it was asked for.
+    /// The time of the request.
     pub at: Option<Timestamp>,
-    /// The platform's word for how it stands; empty where it has not looked at it.
+    /// The state that OpenSaola reports. Empty until it has reconciled the object.
     pub state: String,
-    /// What its steps came to, in the platform's own words.
+    /// The results of the steps, as OpenSaola reports them.
     pub said: Vec<String>,
-    /// Whether the platform has collected it since, so that nothing of it changes any more.
+    /// Whether the object has been garbage-collected, which makes this row final.
     pub is_collected: bool,
 }

@@ -1,38 +1,39 @@
-//! Another package for an ensemble that exists. The platform is asked by an annotation; with a version that it cannot find it goes on trying, and
-//! ignores every other change until the annotation is taken off.
+//! Moves an existing ensemble to another package.
+//!
+//! The update is requested with an annotation. If OpenSaola can't find the version, it keeps retrying and ignores all other changes until
+//! the annotation is removed.
 
 use serde::{Deserialize, Serialize};
 
 use super::PackageObstacle;
 use crate::EnsembleName;
 
-/// What asking for another package would do, or taking that back.
+/// The plan for requesting a package update, or for cancelling one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PackageUpdate {
     pub ensemble: EnsembleName,
-    /// The package that it is changed by now.
+    /// The current package.
     pub from: String,
-    /// The package that is enabled, the only one that the platform would find.
+    /// The enabled package, which is the only one that OpenSaola would find.
     pub to: String,
-    /// Its version.
+    /// The version of the enabled package.
     pub version: String,
-    /// A version that was asked for and is not taken in.
+    /// A requested version that OpenSaola hasn't applied.
     pub asked: Option<String>,
-    /// What the platform says of it, in its own words.
+    /// OpenSaola's message about that request, verbatim.
     pub said: Option<String>,
-    /// What stands in the way.
     pub obstacle: Option<PackageObstacle>,
-    /// The version of the object that was seen.
+    /// The version of the object on which the plan is based.
     pub seen: String,
 }
 
 impl PackageUpdate {
-    /// Whether there is something to be taken back, which comes before everything else.
+    /// Returns whether a request is pending. It must be cancelled before anything else can be done.
     pub const fn takes_back(&self) -> bool {
         self.asked.is_some()
     }
 
-    /// The same with what stands in the way of what is wished: to take back, or to move.
+    /// Sets the blocker for a cancellation if `cancel` is true, and for an update otherwise.
     #[must_use]
     pub fn wishing(self, takes_back: bool) -> Self {
         let obstacle = match &self.asked {

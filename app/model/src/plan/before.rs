@@ -1,64 +1,62 @@
-//! What is known, before a pod is deleted, of whether a new one can take its place: judged from what was read just now. What could not be read is not
-//! known, and stops nothing.
+//! Checks, before a pod is deleted, that Kubernetes can recreate it.
+//!
+//! The checks use freshly read data. Anything that couldn't be read is unknown and doesn't block.
 
 use super::{DiffLine, Guard, GuardFact};
 use crate::kubernetes::{node::NodeFit, quantity::Quantity};
 
-/// What was read.
+/// The cluster state that the checks use.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Before {
-    /// Each pod that goes, in that order.
+    /// The pods to delete, in order.
     pub pods: Vec<Comeback>,
-    /// What the pod template names and is not there, as kind and name.
+    /// Kind and name of each missing object that the pod template refers to.
     pub missing: Vec<String>,
-    /// What quotas of the namespace allow of what pods use.
+    /// The namespace's quotas for resources that pods use.
     pub quotas: Vec<QuotaUse>,
-    /// The level of Pod Security that the namespace enforces, and the fields by which the template is against it.
+    /// The Pod Security level that the namespace enforces, and the template fields that violate it.
     pub security: Option<(String, Vec<String>)>,
-    /// Whether only recorded operations of this panel change the template.
+    /// Whether only Menagerie's recorded operations change the template.
     pub is_ours: bool,
 }
 
-/// A pod that goes, and what it needs to come back.
+/// A pod to delete, and the conditions for recreating it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Comeback {
-    /// Its name.
     pub pod: String,
-    /// Which nodes could take it, with its volume.
+    /// The nodes on which it could be scheduled, given its volume.
     pub fit: Option<NodeFit>,
-    /// An image that has to come from its registry, and whether that is because Kubernetes is told to ask it each time.
+    /// An image that must be pulled, and whether that is because the pull policy is `Always`.
     pub pull: Option<(String, bool)>,
-    /// A pod of a lower number that is not Ready, where Kubernetes makes no higher one before it is.
+    /// A pod with a lower ordinal that isn't Ready, if Kubernetes creates the pods in order.
     pub behind: Option<String>,
-    /// What a new pod has otherwise than this one.
+    /// The difference between this pod and its replacement.
     pub change: Option<TemplateChange>,
 }
 
-/// How the template by which a pod comes back differs from the one by which it was made.
+/// The difference between the template that a pod was created from and the current one.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TemplateChange {
-    /// The lines that differ, as far as they may be read.
+    /// The differing lines, as far as they are readable.
     pub lines: Vec<DiffLine>,
     /// The server's image, before and after.
     pub image: Option<(String, String)>,
-    /// Whether other volumes are mounted, or elsewhere.
+    /// Whether the volumes or their mount paths differ.
     pub volumes: bool,
 }
 
-/// One resource of a quota, as Kubernetes writes it.
+/// One resource of a ResourceQuota, with quantities in Kubernetes notation.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct QuotaUse {
-    /// The ResourceQuota.
+    /// The name of the ResourceQuota.
     pub quota: String,
     /// `pods`, `requests.memory` and so on.
     pub resource: String,
-    /// What is used.
     pub used: String,
-    /// What is allowed.
     pub hard: String,
 }
 
-/// What is in the way of a new pod, or should be known first.
+/// Returns the blockers and warnings for recreating the pods.
 pub fn guards(before: &Before) -> Vec<Guard> {
     let missing = (!before.missing.is_empty()).then(|| Guard::blocks(GuardFact::ObjectsMissing { objects: before.missing.clone() }));
     let security = before.security.as_ref().filter(|(_, fields)| !fields.is_empty());
@@ -85,8 +83,10 @@ fn pulls(before: &Before) -> Vec<Guard> {
     images.into_iter().map(|(image, always)| Guard::warns(GuardFact::ImageNotThere { image: image.clone(), always: *always })).collect()
 }
 
-/// One guard for all pods that change in the same way. Where others change the template, another image or other volumes are their decision, which a
-/// restart must not carry out by the way.
+/// Returns one guard for each group of pods with the same template change.
+///
+/// If others manage the template, a new image or different volumes block: rolling them out is their decision, and must not be a side effect
+/// of a restart.
 fn other_templates(before: &Before) -> Vec<Guard> {
     let mut guards: Vec<Guard> = Vec::new();
     for pod in &before.pods {
@@ -109,7 +109,8 @@ fn other_templates(before: &Before) -> Vec<Guard> {
 }
 
 impl QuotaUse {
-    /// A pod that goes gives back what its successor asks for, so only what is used beyond the quota already is certain to refuse one.
+    /// Returns whether usage is already above the limit. Only then is a new pod certain to be refused, because the deleted pod frees what
+    /// its replacement requests.
     fn is_exceeded(&self) -> bool {
         Quantity::parse(&self.used).zip(Quantity::parse(&self.hard)).is_some_and(|(used, hard)| used > hard)
     }

@@ -1,5 +1,7 @@
-//! The plan of a change of settings: one object is written, and members are restarted one by one, as they read their settings when they start.
-//! Where the restart is left for later, nothing but the object is touched.
+//! Plans a settings change.
+//!
+//! One object is written, then the members restart one by one, because they only read their settings at startup. If the restart is
+//! deferred, only the object changes.
 
 mod timing;
 
@@ -17,11 +19,11 @@ use crate::{
     ensemble::{driver::DriverKind, owner_trouble::OwnerTrouble},
 };
 
-/// A ConfigMap is written at once; an operator writes its own within one pass (measured: below a second, and at most 30 s).
+/// A ConfigMap is written immediately. An operator updates its own within one reconcile (measured: under a second, and 30 s at most).
 const WRITTEN_S: u16 = 2;
 const PASSED_ON_S: u16 = 10;
 
-/// What a change of settings would do. With `later` no member is restarted for it.
+/// Plans a settings change. With `later`, no member is restarted.
 pub fn plan(s: &Situation<'_>, changes: &[SettingChange], later: bool) -> Plan {
     let mut guards = conditions(s);
     guards.extend(touched(s, changes));
@@ -36,7 +38,7 @@ pub fn plan(s: &Situation<'_>, changes: &[SettingChange], later: bool) -> Plan {
     Plan::new(s, Intent::Configure { changes: changes.to_vec(), later }, guards, rehearsed)
 }
 
-/// What stands in the way of any change of settings.
+/// Returns the reason why no settings can be changed, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
@@ -50,7 +52,7 @@ fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     guards
 }
 
-/// Whoever else keeps them would write its own values back, or never look at ours.
+/// Blocks if the settings are managed elsewhere, where Menagerie's values would be reverted or ignored.
 fn kept(s: &Situation<'_>) -> Guard {
     let object = SettingsObject::of(s.status, s.stateful_set).map(|object| object.title());
     match object {
@@ -65,14 +67,16 @@ fn touched(s: &Situation<'_>, changes: &[SettingChange]) -> Vec<Guard> {
     }
     let mut guards = vec![Guard::passes(GuardFact::SettingsChanged { count: changes.len() as u16 })];
     if changes.iter().any(|change| change.key == SettingKey::TickTime) {
-        // pravega's operator writes minSessionTimeout and maxSessionTimeout once, when the object is made, also below OpenSaola.
+        // The pravega operator writes minSessionTimeout and maxSessionTimeout only when the object is created, also under OpenSaola.
         let is_ours = s.status.driver == DriverKind::StatefulSet;
         guards.push(Guard::warns(if is_ours { GuardFact::TickTimeChanges } else { GuardFact::SessionLimitsStay }));
     }
     guards
 }
 
-/// Pravega's own operator always has members skip ACLs; that of the platform's package does as it is told, and its objects have no such condition.
+/// Blocks enabling ACL checks under the upstream pravega operator, which always sets `skipACL`.
+///
+/// The operator in OpenSaola's package honours the setting. Its objects have no `PodsReady` condition.
 fn overridden(s: &Situation<'_>, changes: &[SettingChange]) -> Option<Guard> {
     let below = s.status.chain.iter().find(|layer| layer.kind == SettingsHome::Pravega.kind())?;
     let is_pravegas = below.conditions.iter().any(|condition| condition.kind == "PodsReady");
@@ -96,7 +100,7 @@ fn rehearse(s: &Situation<'_>, changes: &[SettingChange], later: bool) -> Rehear
     thought
 }
 
-/// What a change is in the object.
+/// Returns the diff that a change makes in the settings object.
 pub(super) fn lines(home: SettingsHome, change: &SettingChange) -> Vec<DiffLine> {
     let before = change.before.as_deref().map(|value| DiffLine::Removed(home.line(change.key, value)));
     let after = change.wanted(home).map(|value| DiffLine::Added(home.line(change.key, value)));

@@ -1,39 +1,41 @@
-//! Whether a deed would take the last copy of the data away, or all copies at once. Every plan that ends pods asks here, whoever ends them.
+//! Checks whether an action would destroy the last copy of the data, or all copies at once.
+//!
+//! Every plan that terminates pods runs this check, whether Menagerie or an owner terminates them.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Guard, GuardFact, Situation};
 use crate::ensemble::{driver::DriverKind, member::Member, storage::Place};
 
-/// How a deed ends pods.
+/// The way in which an action terminates pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Ending {
-    /// One after the other, each only once the one before holds everything again.
+    /// One at a time, each after the previous member has fully synced.
     InTurn,
-    /// One after the other, each as soon as Kubernetes calls the one before Ready, which says nothing of its data.
+    /// One at a time, each as soon as the previous pod is Ready, which says nothing about its data.
     Unwatched,
-    /// All at once, to come back later.
+    /// All at once, to be started again later.
     Stop,
-    /// All at once and for good, while the volumes stay.
+    /// All at once and permanently, retaining the volumes.
     Delete,
-    /// The same, where the ensemble's own object declares that its data lies in the pods.
+    /// Like `Delete`, for an ensemble whose object declares ephemeral storage.
     DeleteEphemeral,
-    /// Those above the wanted number, with their volumes.
+    /// The members above the target size, with their volumes.
     Shrink,
 }
 
-/// Where data lies that the next pod does not find, or may not find.
+/// Storage whose data a replacement pod won't find, or might not find.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Perishes {
-    /// In the pods.
     InPods,
-    /// In folders of their nodes.
+    /// In directories on the nodes.
     OnNodes,
     /// On the volumes of these claims, which are being deleted.
-    OnDeletedVolumes { claims: Vec<String> },
-    /// Nobody tells.
+    OnDeletedVolumes {
+        claims: Vec<String>,
+    },
     Unknown,
 }
 
@@ -43,16 +45,16 @@ pub struct Copies {
     pub pods: Vec<String>,
     pub lie: Perishes,
     pub ending: Ending,
-    /// Whether others hold the same meanwhile; else it would be lost.
+    /// Whether other members hold a copy meanwhile. If not, the data would be lost.
     pub held: bool,
 }
 
-/// What a deed that ends pods this way would do to the data.
+/// Checks what this kind of termination would do to the data.
 pub(super) fn guards(s: &Situation<'_>, ending: Ending) -> Vec<Guard> {
     let alone = s.voters().count() <= 1;
     let judged = |(lie, pods): (Perishes, Vec<String>)| {
         let unknown = lie == Perishes::Unknown;
-        // Volumes that may hold nothing are worth a look; that a lone member's do is nothing to guess at.
+        // Unknown storage can be tolerated with several members, but is too much of a risk with a single one.
         let held = match ending {
             Ending::InTurn => !alone,
             Ending::Unwatched | Ending::Delete | Ending::DeleteEphemeral | Ending::Shrink => unknown && !alone,
@@ -69,13 +71,14 @@ pub(super) fn guards(s: &Situation<'_>, ending: Ending) -> Vec<Guard> {
     perishing(s.status.members.iter()).into_iter().map(judged).collect()
 }
 
-/// Replacing a pod that cannot start takes no data from it, but for a volume that waits for just that.
+/// Checks the replacement of pods that can't start. That loses no data, unless a claim's deletion is waiting for the pod to go.
 pub(super) fn of_stuck(s: &Situation<'_>) -> Vec<Guard> {
     let waits = |guard: &Guard| matches!(&guard.fact, GuardFact::Copies(Copies { lie: Perishes::OnDeletedVolumes { .. }, .. }));
     guards(s, Ending::InTurn).into_iter().filter(waits).collect()
 }
 
-/// The same for pods that are replaced together because none of them serves. Those that do must hold a quorum then: it has every write.
+/// Like `check_stuck_pods`, for non-serving members that are replaced together. The others must form a quorum, because a quorum has every
+/// write.
 pub(super) fn of_replaced<'a>(s: &Situation<'_>, members: impl Iterator<Item = &'a Member>) -> Vec<Guard> {
     let members: Vec<&Member> = members.collect();
     let held = members.iter().all(|member| s.status.holds_without(member.myid));
@@ -85,8 +88,10 @@ pub(super) fn of_replaced<'a>(s: &Situation<'_>, members: impl Iterator<Item = &
     perishing(members.into_iter()).into_iter().filter(waits).map(fact).map(guard).collect()
 }
 
-/// A smaller ensemble loses the volumes of those that go. Those that stay must have a copy that lasts, where there is one now. Stackable's operator
-/// restarts all members at every change of size.
+/// Checks scaling to `to` members.
+///
+/// Scaling down deletes the volumes of the removed members, so if a durable copy exists, a remaining member must have one. The Stackable
+/// operator also restarts all members whenever the size changes.
 pub(super) fn of_size(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     let (stay, go): (Vec<&Member>, Vec<&Member>) = s.status.members.iter().partition(|member| u16::from(member.myid) <= to);
     let lasts = |members: &[&Member]| members.iter().any(|member| member.storage.lasts() == Some(true));
@@ -99,7 +104,7 @@ pub(super) fn of_size(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     found
 }
 
-/// The volumes that stay, where nothing says that they hold no data.
+/// Returns a passing guard that lists the retained volumes, unless one of `guards` reports data loss.
 pub(super) fn kept(s: &Situation<'_>, found: &[Guard]) -> Option<Guard> {
     let lost = found.iter().any(|guard| matches!(&guard.fact, GuardFact::Copies(copies) if !copies.held));
     let members = || s.status.members.iter();
@@ -111,7 +116,7 @@ pub(super) fn kept(s: &Situation<'_>, found: &[Guard]) -> Option<Guard> {
     (!lost && !claims.is_empty()).then(|| Guard::passes(GuardFact::VolumesKept { claims }))
 }
 
-/// Pods with data that would go with them, or may, by where it lies.
+/// Groups the pods whose data would or might be lost by their kind of storage.
 fn perishing<'a>(members: impl Iterator<Item = &'a Member>) -> Vec<(Perishes, Vec<String>)> {
     let mut found: Vec<(Perishes, Vec<String>)> = Vec::new();
     for member in members {
@@ -130,7 +135,7 @@ fn perishing<'a>(members: impl Iterator<Item = &'a Member>) -> Vec<(Perishes, Ve
     found
 }
 
-/// Where the data of a member lies, unless its next pod finds it, or there is none yet.
+/// Returns where the member's data is at risk, or `None` if its storage is durable or it has no data yet.
 fn lie(member: &Member) -> Option<Perishes> {
     let has_run = member.facts.as_ref().is_some_and(|facts| facts.phase != "Pending");
     match member.storage.weakest() {
@@ -142,7 +147,7 @@ fn lie(member: &Member) -> Option<Perishes> {
         }
         Place::Pod => has_run.then_some(Perishes::InPods),
         Place::Node => has_run.then_some(Perishes::OnNodes),
-        // One that never answered may have nothing, and what it has nobody can ask.
+        // A member that has never responded may have no data, and can't be queried about it.
         Place::Unknown | Place::Outside => member.srvr.is_some().then_some(Perishes::Unknown),
     }
 }

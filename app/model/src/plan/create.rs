@@ -1,4 +1,4 @@
-//! The plan of a new ensemble: its objects are written, then its voters are waited for. It writes nothing and invents no object.
+//! Plans a new ensemble: write its objects, then wait for its voters. The caller supplies the objects.
 
 use super::{
     Guard, GuardFact, Intent, Pace, Plan, PlannedStep, Step, Write, guards::panel_may_not, placing, restart::PRAVEGA_START_S, verdict,
@@ -14,43 +14,40 @@ use crate::{
     kubernetes::node::Node,
 };
 
-/// What a creation is planned on.
+/// The inputs for planning a new ensemble.
 #[derive(Clone, Debug)]
 pub struct Site {
-    /// The object that has the name already, as kind and name.
+    /// Kind and name of an object that already has the name.
     pub taken_by: Option<String>,
-    /// The claims of an earlier ensemble of the name that are taken over, and whether such an ensemble can read what is on them.
+    /// The claims adopted from an earlier ensemble of the same name, and whether the new ensemble can read their data.
     pub kept: Option<(Vec<String>, bool)>,
-    /// Whether the namespace is there.
     pub namespace_exists: bool,
-    /// The namespaces in which the platform's operators act, where it is the platform that makes it and none acts in this one.
+    /// The namespaces that OpenSaola's operators watch. Only set if OpenSaola creates the ensemble and no operator watches its namespace.
     pub watched_elsewhere: Option<Vec<String>>,
     /// Whether the namespace enforces Pod Security `restricted`.
     pub is_restricted: bool,
-    /// Whether a pod of the cluster runs the image, so that some node has it.
+    /// Whether a pod in the cluster runs the image, which means that some node has it.
     pub image_seen: bool,
-    /// The nodes of the cluster, where they are seen.
+    /// The cluster's nodes, if they can be read.
     pub nodes: Option<Vec<Node>>,
-    /// The operation that holds the name.
+    /// The operation that has locked the name.
     pub running: Option<OperationId>,
-    /// What Kubernetes is known not to give the panel of what this needs.
+    /// The required Kubernetes permissions that Menagerie is known to lack.
     pub missing: Vec<Permission>,
-    /// Whether it is known not to give what a network policy needs: then there is none.
+    /// Whether Menagerie is known to lack permission to create a NetworkPolicy. If so, none is created.
     pub policy_refused: bool,
     /// Every object that will be written, without secrets.
     pub objects: Vec<Write>,
-    /// How long to watch.
     pub pace: Pace,
-    /// The clock.
     pub now: Timestamp,
 }
 
-/// Writing the objects of the bundle.
+/// Time to write the objects.
 const WRITE_S: u16 = 2;
-/// Until a new ensemble has a leader and all voters serve (measured: 3 to 5 s until Ready, 2 to 5 s more until there is a leader).
+/// Time until a new ensemble has a leader and all voters serve (measured: 3 to 5 s until Ready, then 2 to 5 s until there is a leader).
 const SERVE_S: u16 = 15;
 
-/// What making an ensemble would do.
+/// Plans the creation of an ensemble.
 pub fn plan(name: EnsembleName, spec: CreateSpec, site: Site) -> Plan {
     let mut guards = guards(&name, &spec, &site);
     guards.sort_by_key(|guard| guard.outcome);
@@ -121,7 +118,7 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Guard> {
     guards
 }
 
-/// Said where somebody chose among the nodes; what every pod asks for was checked at its field.
+/// Checks scheduling if the spec constrains the choice of nodes. Resource requests were already checked with their form fields.
 fn placed(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
     let chooses = |key| matches!(key, PodKey::NodeSelector | PodKey::Tolerations | PodKey::AntiAffinity);
     match nodes {
@@ -143,7 +140,7 @@ fn steps(driver: DriverKind, voters: u16, objects: u16, pace: Pace) -> Vec<Plann
     ]
 }
 
-/// All serve under one leader.
+/// Returns the state in which all voters serve under one leader.
 fn serving(voters: u16) -> Strip {
     Strip::new((0..voters).map(|place| if place == 0 { Cell::Leader } else { Cell::Follower }).collect(), Vec::new())
 }

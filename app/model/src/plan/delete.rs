@@ -1,5 +1,7 @@
-//! The plan of a deletion: the object that a person declares goes first, and with it the members; then what this panel made beside it; the
-//! volumes last, and only where that was asked for. An ensemble that is broken can be deleted, so nothing here asks how its members are.
+//! Plans a deletion.
+//!
+//! The top-level object is deleted first, and the members with it. The auxiliary objects that Menagerie created follow, and finally the
+//! volumes, if requested. A broken ensemble can be deleted, so member health isn't checked.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
@@ -15,14 +17,14 @@ use crate::{
     kubernetes::manifest::ObjectRef,
 };
 
-/// From the deletion until the last pod is gone (measured: 3.9 s for pravega's object; a server ends within half a second).
+/// Time from the deletion until the last pod is gone (measured: 3.9 s for pravega's object; a server exits within half a second).
 const GONE_S: u16 = 15;
-/// Until the objects beside it, or a claim without a pod, are gone.
+/// Time to delete the auxiliary objects, or a claim without a pod.
 const BESIDE_S: u16 = 2;
 
 const STATEFUL_SET: &str = "StatefulSet";
 
-/// What a deletion would do. With `volumes` the data goes, too.
+/// Plans a deletion. With `volumes`, the data is deleted too.
 pub fn plan(s: &Situation<'_>, volumes: bool) -> Plan {
     let mut guards = conditions(s);
     let claims = claims(s);
@@ -32,7 +34,7 @@ pub fn plan(s: &Situation<'_>, volumes: bool) -> Plan {
     Plan::new(s, Intent::Delete { volumes }, guards, rehearsed)
 }
 
-/// What stands in the way of any deletion.
+/// Returns the reason why the ensemble can't be deleted, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
@@ -44,8 +46,9 @@ fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     [guards::managed_by_other(s), several, may].into_iter().flatten().chain(unfit).chain(guards::no_other_operation(s)).collect()
 }
 
-/// What becomes of the data. Volumes that shall stay and that Kubernetes or an operator would take away block, and so does data that is on none:
-/// data is never lost unasked.
+/// Checks that data is only deleted on request.
+///
+/// Without `volumes`, blocks if Kubernetes or an operator would delete the volumes anyway, or if the data isn't on a volume.
 fn data(s: &Situation<'_>, volumes: bool, claims: &[String]) -> Vec<Guard> {
     if volumes {
         let deleted = (!claims.is_empty()).then(|| Guard::warns(GuardFact::VolumesDeleted { claims: claims.to_vec() }));
@@ -60,7 +63,7 @@ fn data(s: &Situation<'_>, volumes: bool, claims: &[String]) -> Vec<Guard> {
     guards
 }
 
-/// The volumes of its members, also those that hold no data, and what earlier members left.
+/// Returns the members' claims, including those without data, and the claims left by former members.
 fn claims(s: &Situation<'_>) -> Vec<String> {
     let of_members = s.status.members.iter().filter_map(|member| member.volume.as_ref()).map(|volume| &volume.claim);
     let beside = s.status.members.iter().flat_map(|member| &member.storage.beside);
@@ -99,20 +102,20 @@ fn rehearse(s: &Situation<'_>, volumes: bool, claims: &[String]) -> Rehearsal {
     thought
 }
 
-/// The object that a person declares: the first of the chain that this panel reads.
+/// Returns the object that the user declares: the first in the owner chain that Menagerie reads.
 fn top(s: &Situation<'_>) -> ObjectRef {
     let object = |layer: &Layer| ObjectRef { api_version: layer.api_version.clone(), kind: layer.kind.clone(), name: layer.name.clone() };
     let plain = || ObjectRef { api_version: "apps/v1".into(), kind: STATEFUL_SET.into(), name: s.stateful_set.to_owned() };
     s.status.chain.first().map_or_else(plain, object)
 }
 
-/// The StatefulSets of an ensemble that has several and nothing above them.
+/// Returns the StatefulSets if the ensemble has several and they have no common owner.
 fn several(s: &Situation<'_>) -> Option<Vec<String>> {
     let sets = stateful_sets(s);
     (s.status.driver == DriverKind::StatefulSet && sets.len() > 1).then(|| sets.iter().map(|set| format!("{STATEFUL_SET} {set}")).collect())
 }
 
-/// Whose pods are waited for.
+/// Returns the StatefulSets whose pods the deletion waits for.
 fn stateful_sets(s: &Situation<'_>) -> Vec<String> {
     s.status.chain.iter().filter(|layer| layer.kind == STATEFUL_SET).map(|layer| layer.name.clone()).collect()
 }

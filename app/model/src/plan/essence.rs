@@ -1,12 +1,13 @@
-//! What a person confirms when they confirm a plan.
+//! The part of a plan that a user confirms.
 
 use serde::Serialize;
 
 use super::{GuardFact, GuardOutcome, Intent, Plan, Step};
 use crate::EnsembleName;
 
-/// What of a plan matters to the person who confirms it. Counters, ages and Kubernetes' sentences are left out, so that a confirmation is
-/// refused only when something else would be done, or something else speaks against it.
+/// The part of a plan that is hashed into its fingerprint.
+///
+/// Counters, ages and Kubernetes messages are left out, so a confirmation is only refused if the steps, warnings or blockers have changed.
 #[derive(Serialize)]
 pub struct Essence<'a> {
     ensemble: &'a EnsembleName,
@@ -17,7 +18,6 @@ pub struct Essence<'a> {
 }
 
 impl Plan {
-    /// What the fingerprint is taken of.
     pub fn essence(&self) -> Essence<'_> {
         let against = self.guards.iter().filter(|guard| guard.outcome != GuardOutcome::Passes && guard.fact.matters());
         Essence {
@@ -31,16 +31,16 @@ impl Plan {
 }
 
 impl GuardFact {
-    /// Whether somebody who knew otherwise would decide otherwise. An image that a node has pulled meanwhile only saves time.
+    /// Returns whether the fact could change the user's decision. An image that a node has pulled meanwhile only saves time.
     const fn matters(&self) -> bool {
         !matches!(self, GuardFact::ImagePull { .. })
     }
 
-    /// The fact without the parts that change by themselves (restart counts and sentences of a crashing pod).
+    /// Clears the parts that change on their own, such as the restart count and message of a crashing pod.
     fn lasting(&self) -> GuardFact {
         match self {
             GuardFact::VoterDown { myid, .. } => GuardFact::VoterDown { myid: *myid, cause: None },
-            // How many are connected changes by the second; that there are any does not.
+            // The number of clients changes constantly. Only their presence matters.
             GuardFact::ClientsConnected { .. } => GuardFact::ClientsConnected { clients: 0 },
             GuardFact::DryRun { refused: Some(_) } => GuardFact::DryRun { refused: Some(String::new()) },
             other => other.clone(),

@@ -1,4 +1,4 @@
-//! Ensembles for the tests of plans, built in the words of the product.
+//! A builder of example ensembles for plan tests.
 
 mod members;
 mod owner;
@@ -24,7 +24,7 @@ use crate::{
 
 const AT: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 
-/// An ensemble of our layout; the first member leads and all serve.
+/// Builds an ensemble created by Menagerie, in which member 1 leads and all members serve.
 pub fn ensemble(voters: MyId) -> Example {
     let members: Vec<Member> = (1..=voters).map(member).collect();
     Example {
@@ -131,7 +131,6 @@ impl Example {
         self
     }
 
-    /// With clients connected.
     pub fn with_clients(mut self, clients: u32) -> Self {
         self.status.clients = Some(clients);
         self
@@ -152,13 +151,11 @@ impl Example {
         self
     }
 
-    /// In a cluster whose nodes are seen.
     pub fn among(mut self, nodes: Vec<Node>) -> Self {
         self.nodes = Some(nodes);
         self
     }
 
-    /// Whose pods ask this of a node already.
     pub fn asking(mut self, asks: PodAsks) -> Self {
         self.asks = asks;
         self

@@ -1,4 +1,4 @@
-//! Guards: what speaks for and against a change, as facts. The words for them stand in the catalogue.
+//! Guards, the safety checks of a plan. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,254 +11,477 @@ use crate::{
     kubernetes::node::NodeFit,
 };
 
-/// A guard and what it found.
+/// The result of one safety check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Guard {
-    /// Its outcome.
     pub outcome: GuardOutcome,
-    /// What was looked at.
     pub fact: GuardFact,
 }
 
-/// A guard's outcome. The order is the order of display.
+/// A guard's outcome, in display order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GuardOutcome {
-    /// Stops the plan.
     Blocks,
-    /// Should be known.
     Warns,
-    /// In order.
     Passes,
 }
 
-/// What a guard looks at. The words stand in the catalogue.
+/// The fact that a guard established.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum GuardFact {
     /// All voters serve under one leader.
-    AllVotersServe { serving: u16, voters: u16 },
+    AllVotersServe {
+        serving: u16,
+        voters: u16,
+    },
     /// A voter is down; restarting another one could cost the quorum.
-    VoterDown { myid: MyId, cause: Option<DownCause> },
-    /// The only voter that does not serve answers all the same: a restart takes it first and goes on once it serves.
-    VoterRestartsFirst { myid: MyId },
-    /// A voter that does not serve, and that the change itself brings back (`stays`) or removes.
-    VoterPutRight { myid: MyId, stays: bool },
-    /// Nobody knows how the members are.
+    VoterDown {
+        myid: MyId,
+        cause: Option<DownCause>,
+    },
+    /// The only non-serving voter still responds. It is restarted first, and the operation continues once it serves.
+    VoterRestartsFirst {
+        myid: MyId,
+    },
+    /// A non-serving voter that the scaling itself brings back (`stays`) or removes.
+    VoterPutRight {
+        myid: MyId,
+        stays: bool,
+    },
+    /// The state of the members is unknown.
     StateUnknown,
-    /// Members contradict each other about who belongs to the ensemble.
+    /// The members disagree about the ensemble's membership.
     ListsDiffer,
-    /// Who leads.
-    OneLeader { leader: Option<MyId> },
-    /// No rollout of Kubernetes is under way.
-    NoRollout { running: bool },
-    /// No other operation runs on the ensemble.
-    NoOtherOperation { running: Option<OperationId> },
-    /// Another panel, or this one by another name of the cluster, changes the ensemble: whom its Lease names.
-    HeldElsewhere { holder: String },
+    /// The leader, if there is exactly one.
+    OneLeader {
+        leader: Option<MyId>,
+    },
+    /// Whether a Kubernetes rollout is in progress.
+    NoRollout {
+        running: bool,
+    },
+    /// The other operation running on the ensemble, if any.
+    NoOtherOperation {
+        running: Option<OperationId>,
+    },
+    /// The ensemble's Lease is held by another Menagerie installation, or by this one under another cluster name.
+    HeldElsewhere {
+        holder: String,
+    },
     /// The object is owned by a controller without a driver.
-    ManagedByOther { kind: String, name: String },
-    /// Its members belong to several objects, and a deletion ends one.
-    SeveralObjects { objects: Vec<String> },
-    /// The servers' pods run these programs, too, which end with them.
-    PodsShared { programs: Vec<String> },
-    /// Its operator's objects are in a state in which this must not be done.
-    OwnerTroubled { trouble: OwnerTrouble },
-    /// Whether the panel understands how the members' lists are made.
-    LayoutUnderstood { understood: bool },
-    /// Writes stop during an election of this single member or of a leader (about so many seconds).
-    WritesPause { seconds: u16 },
-    /// While one of these restarts there is no quorum, and nothing is served.
-    QuorumStops { pods: Vec<String> },
-    /// The ensemble has one member: it is away while it restarts.
+    ManagedByOther {
+        kind: String,
+        name: String,
+    },
+    /// The members belong to several objects, and a deletion only removes one.
+    SeveralObjects {
+        objects: Vec<String>,
+    },
+    /// The pods also run these programs, which terminate with them.
+    PodsShared {
+        programs: Vec<String>,
+    },
+    /// The state of the operator's objects forbids the action.
+    OwnerTroubled {
+        trouble: OwnerTrouble,
+    },
+    /// Whether Menagerie knows how the members' server lists are generated.
+    LayoutUnderstood {
+        understood: bool,
+    },
+    /// Writes stop for about this long during leader election.
+    WritesPause {
+        seconds: u16,
+    },
+    /// The quorum is lost while any of these pods restarts.
+    QuorumStops {
+        pods: Vec<String>,
+    },
+    /// The ensemble has one member, so it is unavailable during a restart.
     SingleMemberAway,
-    /// The number of voters asked for.
-    TargetSize { to: u16, fault: Option<SizeFault> },
-    /// What the operator of this ensemble can carry out; another size is never written to its object.
-    OwnerSizes { object: String, least: u16, most: u16, fits: bool },
-    /// Its members have static lists of servers, with which this change would cost the data or the quorum.
-    ListsStatic { object: String, stateful_set: String, why: StaticList },
-    /// Clients are connected, and a member that is removed is stopped before it has given up its vote; the object's field that gives it more time.
-    StopsTooSoon { object: String, field: String, seconds: u32 },
-    /// On the way the ensemble has an even number of voters for a moment.
-    EvenOnTheWay { voters: u16 },
-    /// The new ensemble takes over the data of an earlier one; `known` says whether this is one that such an ensemble can read.
-    VolumesTakenOver { claims: Vec<String>, known: bool },
-    /// Volumes of earlier members lie where new ones will be made.
-    StaleVolumes { claims: Vec<String> },
+    /// The requested number of voters.
+    TargetSize {
+        to: u16,
+        fault: Option<SizeFault>,
+    },
+    /// The sizes that the operator supports. No other size is ever written to its object.
+    OwnerSizes {
+        object: String,
+        least: u16,
+        most: u16,
+        fits: bool,
+    },
+    /// The members have static server lists, so scaling would lose the data or the quorum.
+    ListsStatic {
+        object: String,
+        stateful_set: String,
+        why: StaticList,
+    },
+    /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is the setting that gives it more time.
+    StopsTooSoon {
+        object: String,
+        field: String,
+        seconds: u32,
+    },
+    /// The ensemble briefly has an even number of voters.
+    EvenOnTheWay {
+        voters: u16,
+    },
+    /// The new ensemble adopts the data of an earlier one. `known` says whether it can read that data.
+    VolumesTakenOver {
+        claims: Vec<String>,
+        known: bool,
+    },
+    /// New members would get the volumes of former members.
+    StaleVolumes {
+        claims: Vec<String>,
+    },
     /// The ensemble survives fewer failures afterwards.
-    RedundancyFalls { from: u16, to: u16 },
-    /// The volumes of members that leave are deleted.
-    MemberVolumesDeleted { claims: Vec<String> },
+    RedundancyFalls {
+        from: u16,
+        to: u16,
+    },
+    /// The volumes of removed members are deleted.
+    MemberVolumesDeleted {
+        claims: Vec<String>,
+    },
     /// These members have a fault that a restart alone doesn't end.
-    FaultOutlivesRestart { members: Vec<MyId>, fault: ServerFault },
-    /// The members allow `reconfig` and the super-user's secret is there.
-    ReconfigPossible { possible: bool },
-    /// Kubernetes accepted the writes as a dry run, or its own sentence why not.
-    DryRun { refused: Option<String> },
+    FaultOutlivesRestart {
+        members: Vec<MyId>,
+        fault: ServerFault,
+    },
+    /// Whether the members allow `reconfig` and the super-user's Secret exists.
+    ReconfigPossible {
+        possible: bool,
+    },
+    /// The result of a dry run of the writes, with Kubernetes' message if it refused them.
+    DryRun {
+        refused: Option<String>,
+    },
     /// The StatefulSet's update strategy is not RollingUpdate; deleting pods still works.
-    UpdateStrategy { strategy: String },
-    /// Something of that name exists already.
-    NameFree { taken_by: Option<String> },
-    /// The data of the new ensemble goes with it, or with its pods.
-    DataGoes { volumes: Volumes },
+    UpdateStrategy {
+        strategy: String,
+    },
+    /// The object that already has the name, if any.
+    NameFree {
+        taken_by: Option<String>,
+    },
+    /// The new ensemble's data will be deleted with the ensemble or with its pods.
+    DataGoes {
+        volumes: Volumes,
+    },
     /// The image may have to be pulled.
-    ImagePull { image: String },
-    /// Nothing keeps the members' own ports from others: that was wished, or this panel may not write a network policy.
-    PortsOpen { refused: bool },
-    /// Something is known against the release that is asked for, or that runs and restarts: `release::Known` says what.
-    ReleaseFlawed { version: String },
-    /// The namespace will be made, too.
-    NamespaceMade { namespace: String },
-    /// No operator of the platform that is ready acts in the namespace; those in which one does. Another one may all the same, as nobody here sees it.
-    NotWatched { namespace: String, watched: Vec<String> },
+    ImagePull {
+        image: String,
+    },
+    /// No NetworkPolicy protects the members' internal ports, either by choice or because Menagerie lacks permission (`refused`).
+    PortsOpen {
+        refused: bool,
+    },
+    /// The requested release, or the running one that restarts, has a known issue. The `release` module lists them.
+    ReleaseFlawed {
+        version: String,
+    },
+    /// The namespace will be created too.
+    NamespaceMade {
+        namespace: String,
+    },
+    /// No ready OpenSaola operator watches the namespace; `watched` lists those that are watched. An operator that Menagerie can't see may
+    /// still watch it.
+    NotWatched {
+        namespace: String,
+        watched: Vec<String>,
+    },
     /// A member at the leader's zxid holds a clearly different number of znodes: nothing may be automated on diverged data.
-    DataDiffers { myid: MyId },
-    /// Of the voters that serve, this one alone has other data: the others agree, and hold a quorum without it.
-    OneDiffers { myid: MyId },
-    /// The roles of whoever looks do not give the verb.
-    NotGranted { verb: Verb },
-    /// Kubernetes does not give the panel itself what it needs there.
-    PanelMayNot { cluster: String, namespace: String, missing: Vec<Permission> },
-    /// Clients are connected, and lose the ensemble.
-    ClientsConnected { clients: u32 },
-    /// The data goes with the ensemble.
-    VolumesDeleted { claims: Vec<String> },
-    /// Programs have these parts of the tree by objects of Stackable's.
-    ChrootsLost { objects: Vec<String> },
-    /// The data stays.
-    VolumesKept { claims: Vec<String> },
-    /// The data should stay, and this object takes its volumes with it.
-    VolumesNotKept { object: String },
+    DataDiffers {
+        myid: MyId,
+    },
+    /// Only this serving voter has different data. The others agree, and form a quorum without it.
+    OneDiffers {
+        myid: MyId,
+    },
+    /// The viewer's roles don't grant the verb.
+    NotGranted {
+        verb: Verb,
+    },
+    /// Menagerie itself lacks required Kubernetes permissions in the namespace.
+    PanelMayNot {
+        cluster: String,
+        namespace: String,
+        missing: Vec<Permission>,
+    },
+    /// Connected clients will lose the ensemble.
+    ClientsConnected {
+        clients: u32,
+    },
+    /// The data is deleted with the ensemble.
+    VolumesDeleted {
+        claims: Vec<String>,
+    },
+    /// Applications have chroots in the ensemble through these Stackable objects.
+    ChrootsLost {
+        objects: Vec<String>,
+    },
+    VolumesKept {
+        claims: Vec<String>,
+    },
+    /// The data should be retained, but deleting this object deletes the volumes.
+    VolumesNotKept {
+        object: String,
+    },
     /// Another manager owns a field that would be written.
-    FieldOwned { field: String, manager: String },
-    /// Whether the configuration offers the version for whoever runs the ensemble.
-    VersionOffered { version: String, offered: bool },
-    /// The version that is asked for, beside the one that runs.
-    TargetVersion { from: Option<String>, to: String, change: VersionChange },
-    /// The image is not the panel's to change: whoever runs the ensemble that way chooses it.
-    ImageElsewhere { driver: DriverKind },
-    /// The object that keeps the settings; `None` where this panel does not change those of such an ensemble.
-    SettingsKept { driver: DriverKind, object: Option<String> },
-    /// How many settings would have another value.
-    SettingsChanged { count: u16 },
-    /// The operator below writes a value of its own for this setting, whatever is declared.
-    SettingOverridden { object: String, key: SettingKey },
-    /// The tick is what session timeouts and all limits in ticks are counted in.
+    FieldOwned {
+        field: String,
+        manager: String,
+    },
+    /// Whether the configuration offers the version for the ensemble's driver.
+    VersionOffered {
+        version: String,
+        offered: bool,
+    },
+    /// The running and the requested version.
+    TargetVersion {
+        from: Option<String>,
+        to: String,
+        change: VersionChange,
+    },
+    /// With this driver the owner chooses the image, so Menagerie doesn't change it.
+    ImageElsewhere {
+        driver: DriverKind,
+    },
+    /// The object that holds the settings, or `None` if Menagerie can't change them for this kind of ensemble.
+    SettingsKept {
+        driver: DriverKind,
+        object: Option<String>,
+    },
+    /// The number of settings that would change.
+    SettingsChanged {
+        count: u16,
+    },
+    /// The underlying operator writes its own value for this setting, whatever is declared.
+    SettingOverridden {
+        object: String,
+        key: SettingKey,
+    },
+    /// Session timeouts and all limits measured in ticks change with `tickTime`.
     TickTimeChanges,
-    /// The same where the operator has written the limits of sessions as numbers, which another tick does not move.
+    /// Like `TickTimeChanges`, but the operator has written fixed session timeout limits, which don't follow `tickTime`.
     SessionLimitsStay,
-    /// The object that keeps the pod template; `None` where this panel does not change that of such an ensemble.
-    PodTemplateKept { driver: DriverKind, object: Option<String> },
-    /// How many fields of the pod template would have another value.
-    PodTemplateChanged { count: u16 },
+    /// The object that holds the pod template, or `None` if Menagerie can't change it for this kind of ensemble.
+    PodTemplateKept {
+        driver: DriverKind,
+        object: Option<String>,
+    },
+    /// The number of pod template fields that would change.
+    PodTemplateChanged {
+        count: u16,
+    },
     /// The data would take more than a third of the lowered heap, both in MiB.
-    HeapCrowded { data_mb: u32, heap_mb: u32 },
-    /// Nodes may not be read here: whether one fits shows at the first member.
+    HeapCrowded {
+        data_mb: u32,
+        heap_mb: u32,
+    },
+    /// Menagerie lacks permission to read nodes, so a scheduling problem only shows at the first member.
     NodesNotSeen,
-    /// How many nodes could take a new pod, and why the others could not.
-    NodesFit { fit: NodeFit },
-    /// Members must be apart from each other; so many of these places are there, where that is known.
-    PlacesApart { members: u16, places: Option<u16>, zones: bool },
-    /// No node could take this pod again.
-    NoPlaceFor { pod: String, fit: NodeFit },
-    /// The pod template names these objects, and they are not there.
-    ObjectsMissing { objects: Vec<String> },
-    /// Kubernetes makes this pod again only once every lower one is Ready, and this one is not.
-    LowerPodUnready { pod: String, lower: String },
-    /// The image has to come from its registry, because no node is known to have it or because Kubernetes shall always ask.
-    ImageNotThere { image: String, always: bool },
-    /// These pods come back by another template than they were made of: the server's image before and after, where it differs, whether their data would
-    /// be elsewhere, and whether only this panel changes the template.
-    OtherTemplate { pods: Vec<String>, image: Option<(String, String)>, volumes: bool, ours: bool },
-    /// More is used of a quota than it allows: a new pod is refused.
-    QuotaExceeded { quota: String, resource: String, used: String, hard: String },
-    /// The namespace enforces a level of Pod Security that the template is against in these fields: a new pod is refused.
-    PodSecurity { level: String, fields: Vec<String> },
+    /// The number of nodes that could run a new pod, and why the others couldn't.
+    NodesFit {
+        fit: NodeFit,
+    },
+    /// Anti-affinity requires a separate node or zone for each member. `places` is the number available, if known.
+    PlacesApart {
+        members: u16,
+        places: Option<u16>,
+        zones: bool,
+    },
+    /// No node could run this pod's replacement.
+    NoPlaceFor {
+        pod: String,
+        fit: NodeFit,
+    },
+    /// The pod template refers to these objects, which don't exist.
+    ObjectsMissing {
+        objects: Vec<String>,
+    },
+    /// Kubernetes only recreates `pod` once all pods with lower ordinals are Ready, and `lower` isn't.
+    LowerPodUnready {
+        pod: String,
+        lower: String,
+    },
+    /// The image must be pulled, because no node is known to have it or because the pull policy is `Always`.
+    ImageNotThere {
+        image: String,
+        always: bool,
+    },
+    /// These pods will be recreated from a different template. `image` has the old and new server image if they differ, `volumes` says
+    /// whether the data would move, and `owns_template` whether only Menagerie changes the template.
+    OtherTemplate {
+        pods: Vec<String>,
+        image: Option<(String, String)>,
+        volumes: bool,
+        ours: bool,
+    },
+    /// A quota is already exceeded, so a new pod would be refused.
+    QuotaExceeded {
+        quota: String,
+        resource: String,
+        used: String,
+        hard: String,
+    },
+    /// These template fields violate the namespace's Pod Security level, so a new pod would be refused.
+    PodSecurity {
+        level: String,
+        fields: Vec<String>,
+    },
     /// The namespace enforces Pod Security `restricted`, which the pods of pravega's operator can't meet.
-    NamespaceRestricted { namespace: String },
+    NamespaceRestricted {
+        namespace: String,
+    },
     /// This claim was expanded, but new claims get the smaller size of the StatefulSet's template.
-    VolumeExpanded { claim: String, size: String, template: String },
+    VolumeExpanded {
+        claim: String,
+        size: String,
+        template: String,
+    },
     /// These pods were resized in place, and come back with the template's resources.
-    PodsResized { pods: Vec<String> },
-    /// Members must be apart from each other; so many nodes are known by the members that run there.
-    MembersApart { members: u16, nodes: u16, zones: bool },
-    /// Members go on with the old values until they restart.
+    PodsResized {
+        pods: Vec<String>,
+    },
+    /// Like `AntiAffinityDomains` when nodes can't be read. `nodes` counts the nodes on which members run now.
+    MembersApart {
+        members: u16,
+        nodes: u16,
+        zones: bool,
+    },
+    /// Members keep the old values until they restart.
     OldUntilRestart,
-    /// Whether it is stopped on purpose: then it can be started or deleted, and nothing else.
-    IsStopped { stopped: bool },
-    /// Whoever runs the ensemble that way has no order for a stop that keeps the data.
-    StopElsewhere { driver: DriverKind },
-    /// Nobody serves until somebody starts it again.
+    /// Whether the ensemble was stopped deliberately. If so, it can only be started or deleted.
+    IsStopped {
+        stopped: bool,
+    },
+    /// The driver can't stop the ensemble and keep its data.
+    StopElsewhere {
+        driver: DriverKind,
+    },
+    /// The ensemble is unavailable until it is started again.
     NobodyServes,
     /// Members whose data does not outlive their pods, and whether others hold it meanwhile.
     Copies(Copies),
-    /// The data of these members lies in their pods and would go with them. Only operations of an earlier release say it so.
-    DataInPods { pods: Vec<String> },
-    /// This object takes the volumes away when its members are no longer wanted.
-    VolumesGoWithMembers { object: String },
-    /// Members without a vote: a change of size has not ended.
-    MembersWithoutVote { members: Vec<MyId> },
-    /// How many come back, and whether that was noted at the stop or is only counted by the volumes that are there.
-    ComeBack { members: u16, noted: bool },
-    /// These come back without their volume.
-    VolumesMissing { members: Vec<MyId> },
-    /// Its operator has not ended a change of size: what it was told, what its StatefulSet wants, and who votes.
-    SizeUnsettled { object: String, declared: u16, wanted: u16, voters: u16 },
-    /// No upgrade of it has failed.
+    /// The data of these members is in their pods and would be lost. Only occurs in operations stored by an earlier release.
+    DataInPods {
+        pods: Vec<String>,
+    },
+    /// This object deletes the volumes when its members are scaled away.
+    VolumesGoWithMembers {
+        object: String,
+    },
+    /// These members have no vote, so a scaling hasn't finished.
+    MembersWithoutVote {
+        members: Vec<MyId>,
+    },
+    /// The number of members to start, and whether it was recorded at the stop or inferred from the existing volumes.
+    ComeBack {
+        members: u16,
+        noted: bool,
+    },
+    /// These members start without their volume.
+    VolumesMissing {
+        members: Vec<MyId>,
+    },
+    /// The operator hasn't finished scaling. Holds its declared size, the StatefulSet's replicas and the number of voters.
+    SizeUnsettled {
+        object: String,
+        declared: u16,
+        wanted: u16,
+        voters: u16,
+    },
+    /// No change has failed.
     NothingToRepair,
-    /// The image that ran before, by the members that serve; `None` where they do not say.
-    ImageBefore { image: Option<String> },
-    /// The template by which members served before; `None` where it is not kept.
-    TemplateBefore { revision: Option<String> },
-    /// No member has served by it yet: after a stop, all would be started by it.
-    NeverServed { what: Untried },
-    /// The template was changed while it was stopped; the one by which members served is put back first.
+    /// The previous image, taken from the serving members. `None` if they don't identify one.
+    ImageBefore {
+        image: Option<String>,
+    },
+    /// The last known good template revision, or `None` if it wasn't retained.
+    TemplateBefore {
+        revision: Option<String>,
+    },
+    /// No member has served with this configuration yet, and after a stop all would start with it.
+    NeverServed {
+        what: Untried,
+    },
+    /// The template changed while the ensemble was stopped. The last known good one is restored first.
     TemplateReturns,
-    /// Followers with this tick would give up between two pings of a leader that has the earlier one; the least that they would not.
-    TickFallsOut { from: u32, to: u32, least: u32 },
-    /// A member that starts has less time to take its data in than that takes on a slow disk.
-    InitLimitShort { given_s: u32, needed_s: u32 },
-    /// There is no such member.
-    NoSuchMember { myid: MyId },
-    /// The member that is to be replaced serves.
-    MemberServes { myid: MyId },
-    /// It starts, and may serve in a moment.
-    MemberStarts { myid: MyId },
-    /// It has its vote, and its StatefulSet does not want it: no new pod would come.
-    MemberUnwanted { myid: MyId, replicas: u16 },
-    /// How many of the others serve, and how many are needed.
-    OthersServe { serving: u16, needed: u16 },
-    /// What is left of its data is deleted.
-    DataReplaced { myid: MyId, claim: Option<String> },
-    /// Its node is gone or out of reach: nobody says that its server has ended.
-    NodeLost { node: String },
-    /// Telling whoever runs the ensemble to restart it would do nothing.
-    NoTrigger { why: NoTrigger },
-    /// Upstream's operator does not act on this trigger, which marks this object.
-    TriggerUnheard { object: String },
-    /// Members go by number, whoever leads, with up to so many elections.
-    LeaderNotLast { elections: u16 },
-    /// Whoever runs the ensemble goes on by itself once it has begun.
+    /// Followers with the new tick would time out between two pings of a leader with the old one. `min` is the smallest safe tick.
+    TickFallsOut {
+        from: u32,
+        to: u32,
+        least: u32,
+    },
+    /// A starting member has less time to sync than it needs on a slow disk.
+    InitLimitShort {
+        given_s: u32,
+        needed_s: u32,
+    },
+    NoSuchMember {
+        myid: MyId,
+    },
+    /// The member to replace is serving.
+    MemberServes {
+        myid: MyId,
+    },
+    /// The member to replace is starting and may serve soon.
+    MemberStarts {
+        myid: MyId,
+    },
+    /// The member has a vote but is beyond the StatefulSet's replicas, so no new pod would be created.
+    MemberUnwanted {
+        myid: MyId,
+        replicas: u16,
+    },
+    /// The number of other voters that serve, and the number that a quorum needs.
+    OthersServe {
+        serving: u16,
+        needed: u16,
+    },
+    /// The member's remaining data is deleted.
+    DataReplaced {
+        myid: MyId,
+        claim: Option<String>,
+    },
+    /// The member's node is gone or unreachable, so nothing confirms that its server has stopped.
+    NodeLost {
+        node: String,
+    },
+    /// Triggering a restart by the owner would have no effect.
+    NoTrigger {
+        why: NoTrigger,
+    },
+    /// The trigger marks this object, but the upstream operator ignores the mark.
+    TriggerUnheard {
+        object: String,
+    },
+    /// Members restart by ordinal regardless of the leader, which causes up to this many elections.
+    LeaderNotLast {
+        elections: u16,
+    },
+    /// The owner continues on its own once it has started.
     NotHeldBack,
 }
 
 impl Guard {
-    /// It stops the plan.
     pub const fn blocks(fact: GuardFact) -> Self {
         Self { outcome: GuardOutcome::Blocks, fact }
     }
 
-    /// It should be known.
     pub const fn warns(fact: GuardFact) -> Self {
         Self { outcome: GuardOutcome::Warns, fact }
     }
 
-    /// It is in order.
     pub const fn passes(fact: GuardFact) -> Self {
         Self { outcome: GuardOutcome::Passes, fact }
     }
 
-    /// What the first of them that stops the plan has found.
+    /// Returns the first blocking guard's fact.
     pub fn obstacle(guards: impl IntoIterator<Item = Self>) -> Option<GuardFact> {
         guards.into_iter().find(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| guard.fact)
     }

@@ -1,4 +1,4 @@
-//! The guards that every change of an existing ensemble must pass. Each looks at one fact and says what it found; none acts on it.
+//! Guards shared by all changes to an existing ensemble. Each checks one fact and has no side effects.
 
 use super::{Guard, GuardFact, PlannedStep, Situation};
 use crate::{
@@ -12,11 +12,11 @@ use crate::{
     },
 };
 
-/// Guards that restart and scale share; those about voters that do not serve are each plan's own.
+/// Returns the guards that restart and scale share. Each plan adds its own for non-serving voters.
 pub(super) fn common(s: &Situation<'_>) -> Vec<Guard> {
     let may = panel_may_not(&s.status.name, s.missing);
     let members = if s.is_stopped() {
-        // Of members that are not wanted nothing else is to be said.
+        // The other member checks don't apply to a stopped ensemble.
         vec![Some(Guard::blocks(GuardFact::IsStopped { stopped: true }))]
     } else {
         vec![state_known(s), lists_agree(s), one_leader(s), data_agrees(s), no_rollout(s), size_settled(s)]
@@ -24,7 +24,7 @@ pub(super) fn common(s: &Situation<'_>) -> Vec<Guard> {
     [managed_by_other(s), may].into_iter().chain(members).chain([no_other_operation(s)]).flatten().collect()
 }
 
-/// What Kubernetes does not give is said before anything is begun: half of a change is worse than none.
+/// Blocks up front if Menagerie lacks Kubernetes permissions, because a partial change is worse than none.
 pub(super) fn panel_may_not(name: &EnsembleName, missing: &[Permission]) -> Option<Guard> {
     let fact = || GuardFact::PanelMayNot { cluster: name.cluster.clone(), namespace: name.namespace.clone(), missing: missing.to_vec() };
     (!missing.is_empty()).then(|| Guard::blocks(fact()))
@@ -36,29 +36,29 @@ pub(super) fn managed_by_other(s: &Situation<'_>) -> Option<Guard> {
     s.is_foreign().then(|| Guard::blocks(GuardFact::ManagedByOther { kind, name }))
 }
 
-/// An object above the one that would be written writes its own values back: SolrCloud over a `ZookeeperCluster`, for one. Members may be replaced all
-/// the same.
+/// Blocks if a parent object would revert the write, as a SolrCloud does for its `ZookeeperCluster`. Members can still be restarted or
+/// replaced.
 pub(super) fn written_back(s: &Situation<'_>, action: ActionKind) -> Option<Guard> {
     let above = s.status.above().filter(|_| !matches!(action, ActionKind::Restart | ActionKind::Replace))?;
     Some(Guard::blocks(GuardFact::ManagedByOther { kind: above.kind.clone(), name: above.name.clone() }))
 }
 
-/// One blocking guard for each state of the operator's objects in which this must not be done.
+/// Returns a blocking guard for each operator problem that `blocks` selects.
 pub(super) fn owners_well(s: &Situation<'_>, blocks: fn(&OwnerTrouble) -> bool) -> Vec<Guard> {
     let in_the_way = s.troubles.iter().map(|(trouble, _)| trouble).filter(|trouble| blocks(trouble));
     in_the_way.map(|trouble| Guard::blocks(GuardFact::OwnerTroubled { trouble: trouble.clone() })).collect()
 }
 
-/// Blocks while nobody knows how a voter is: a guess must not cost a quorum.
+/// Blocks while any voter's state is unknown, because a wrong guess could cost the quorum.
 fn state_known(s: &Situation<'_>) -> Option<Guard> {
-    // Of one that runs elsewhere only its leader's word is known.
+    // For an external member, only the leader's report is available.
     let silent = s.voters().any(|voter| voter.state == MemberState::Unknown || voter.facts.is_none() && voter.state.serves());
     let old = s.status.findings.iter().any(|finding| matches!(finding, Finding::KubernetesSilent { .. }));
     let nobody = s.voters().next().is_none();
     (s.status.health == Health::Unknown || silent || old || nobody).then(|| Guard::blocks(GuardFact::StateUnknown))
 }
 
-/// Who belongs to it decides what a quorum is.
+/// Blocks if the server lists differ, because the membership defines the quorum.
 fn lists_agree(s: &Situation<'_>) -> Option<Guard> {
     let differ = |finding: &Finding| matches!(finding, Finding::ListsDiffer { .. } | Finding::ListOfAnother { .. });
     s.status.findings.iter().any(differ).then(|| Guard::blocks(GuardFact::ListsDiffer))
@@ -70,19 +70,20 @@ pub(super) fn one_leader(s: &Situation<'_>) -> Option<Guard> {
     Some(if leader.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) })
 }
 
-/// Equal zxid and clearly different numbers of znodes, or another digest: the data diverged. Nothing may be automated before a person has looked.
+/// Blocks if the data has diverged: the same zxid with a clearly different znode count, or a different digest. A user must investigate
+/// first.
 pub(super) fn data_agrees(s: &Situation<'_>) -> Option<Guard> {
     s.status.findings.iter().find_map(Finding::data_differs).map(|myid| Guard::blocks(GuardFact::DataDiffers { myid }))
 }
 
-/// Members that restart in a release that is known to lose writes then. Nobody's writes are lost with a single one.
+/// Warns if members restart on a release that is known to lose writes on restart. Single-member ensembles aren't affected.
 pub(super) fn release_loses_writes(s: &Situation<'_>, steps: &[PlannedStep]) -> Option<Guard> {
     let version =
         s.status.version.as_ref().filter(|version| Known::against(version).is_some_and(|known| known.flaw == ReleaseFlaw::LosesWrites))?;
     (members_end(s, steps) && s.voters().count() > 1).then(|| Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }))
 }
 
-/// A broker in the same pod goes with the server.
+/// Warns if other programs in the pods, such as a broker, terminate with the server.
 pub(super) fn pods_shared(s: &Situation<'_>, steps: &[PlannedStep]) -> Option<Guard> {
     (members_end(s, steps) && !s.beside.is_empty()).then(|| Guard::warns(GuardFact::PodsShared { programs: s.beside.to_vec() }))
 }
@@ -92,7 +93,7 @@ fn members_end(s: &Situation<'_>, steps: &[PlannedStep]) -> bool {
     steps.iter().any(|planned| planned.during.quorum().serving < serving)
 }
 
-/// With `OnDelete`, revisions that differ are a change that waits for pods to be deleted, not a rollout that deletes them.
+/// Blocks during a Kubernetes rollout. With `OnDelete`, differing revisions only mean that a change is waiting for pods to be deleted.
 fn no_rollout(s: &Situation<'_>) -> Option<Guard> {
     let differs = s.status.findings.iter().any(|finding| matches!(finding, Finding::RolloutRunning { .. }));
     let running = differs && s.update_strategy != "OnDelete";
@@ -100,8 +101,9 @@ fn no_rollout(s: &Situation<'_>) -> Option<Guard> {
     Some(if running { Guard::blocks(fact) } else { Guard::passes(fact) })
 }
 
-/// An operator that still adds or removes members takes nobody's word for it that one more is away. What it was told, what its StatefulSet wants,
-/// who is there and who votes are one number once it has ended.
+/// Blocks while an operator is adding or removing members, because it wouldn't allow for another member being down.
+///
+/// Scaling has finished when the declared size, the StatefulSet's replicas, the member count and the voter count are equal.
 fn size_settled(s: &Situation<'_>) -> Option<Guard> {
     let size = s.size?;
     let (wanted, voters) = (s.status.replicas, s.voters().count() as u16);
@@ -115,7 +117,7 @@ pub(super) fn no_other_operation(s: &Situation<'_>) -> Option<Guard> {
     Some(if s.running.is_some() { Guard::blocks(fact) } else { Guard::passes(fact) })
 }
 
-/// Who is connected loses the ensemble. Nobody known is not the same as nobody.
+/// Warns that connected clients lose the ensemble. Returns `None` if the count is unknown, which isn't the same as zero.
 pub(super) fn clients(s: &Situation<'_>) -> Option<Guard> {
     let fact = |clients| GuardFact::ClientsConnected { clients };
     match s.status.clients {
@@ -125,7 +127,9 @@ pub(super) fn clients(s: &Situation<'_>) -> Option<Guard> {
     }
 }
 
-/// One blocking guard for each voter that does not serve, or is about to end, and is not among `spared`, or one that passes when all serve.
+/// Returns a guard for each voter that isn't serving or is terminating, or one passing guard if there are none.
+///
+/// Voters in `tolerated` only cause a warning. All others block.
 pub(super) fn voters_serve(s: &Situation<'_>, spared: &[MyId]) -> Vec<Guard> {
     if s.is_stopped() {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! What a person wants, before anything is said of it.
+//! The change that a user requests.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,42 +8,54 @@ use crate::{
     action::{ActionKind, create::CreateSpec, pod_template::PodChange, setting::SettingChange},
 };
 
-/// What a person wants.
+/// A requested change, before any checks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "action", rename_all = "snake_case")]
 pub enum Intent {
-    /// Make an ensemble.
     Create(Box<CreateSpec>),
     /// Change the number of voters to `to`.
-    Scale { to: u16 },
-    /// Restart every member: by this panel, the leader last, or by whoever runs the ensemble.
+    Scale {
+        to: u16,
+    },
+    /// Restart every member, either directly with the leader last or through the owner.
     Restart {
         #[serde(default)]
         by: RestartBy,
     },
-    /// End it, with its volumes or without.
-    Delete { volumes: bool },
-    /// Run this version of ZooKeeper, by this image. The image is the configuration's, whatever a request says.
-    Upgrade { version: String, image: String },
-    /// Give settings other values; with `later` no member is restarted for it.
-    Configure { changes: Vec<SettingChange>, later: bool },
-    /// Give fields of the pod template other values.
-    PodTemplate { changes: Vec<PodChange> },
-    /// End every member and keep their volumes.
+    /// Delete the ensemble, optionally with its volumes.
+    Delete {
+        volumes: bool,
+    },
+    /// Run this ZooKeeper version. The image always comes from the configuration, never from the request.
+    Upgrade {
+        version: String,
+        image: String,
+    },
+    /// Change settings. With `later`, no member is restarted.
+    Configure {
+        changes: Vec<SettingChange>,
+        later: bool,
+    },
+    /// Change fields of the pod template.
+    PodTemplate {
+        changes: Vec<PodChange>,
+    },
+    /// Stop every member and retain the volumes.
     Stop,
-    /// Bring the members of a stopped ensemble back.
+    /// Start a stopped ensemble.
     Start,
-    /// Put an ensemble right whose change came to nothing.
+    /// Recover from a failed change.
     Repair,
-    /// Fill a member anew that is lost for good.
-    Replace { myid: MyId },
+    /// Replace a permanently lost member with one that syncs from the others.
+    Replace {
+        myid: MyId,
+    },
 }
 
 impl Intent {
-    /// The panel's own restart.
+    /// A restart performed by Menagerie.
     pub const RESTART: Intent = Intent::Restart { by: RestartBy::Panel };
 
-    /// Its deed.
     pub const fn action(&self) -> ActionKind {
         match self {
             Intent::Create(_) => ActionKind::Create,

@@ -1,16 +1,14 @@
-//! How the same deed went the last time: nothing tells better how long it takes here.
+//! The previous run of an action, which is the best estimate of its duration.
 
 use serde::{Deserialize, Serialize};
 
 use crate::Timestamp;
 
-/// The last operation of the same kind on the same ensemble that succeeded.
+/// The last successful operation of the same kind on the same ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastTime {
-    /// When it ended.
     pub ended_at: Timestamp,
-    /// For how many seconds it ran.
     pub took_s: u32,
-    /// The longest time without a leader while it ran, in milliseconds, where that was measured.
+    /// The longest period without a leader during the run, if measured.
     pub longest_leaderless_ms: Option<u64>,
 }

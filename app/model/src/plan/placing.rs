@@ -1,4 +1,4 @@
-//! Whether new pods find a node: by the nodes of the cluster where they are seen, else only as far as members already run on some.
+//! Checks whether new pods can be scheduled. Uses the cluster's nodes if they can be read, and otherwise the nodes on which members run.
 
 use super::{Guard, GuardFact, Situation};
 use crate::{
@@ -6,7 +6,7 @@ use crate::{
     kubernetes::node::{Node, NodeFit, PodAsks},
 };
 
-/// What may leave a pod of another template without a node. What asks for no more than before is nobody's fault now.
+/// Checks whether a template change could leave a pod unschedulable. Changes that add no constraints aren't checked.
 pub(super) fn of_template(s: &Situation<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Vec<Guard> {
     let narrows = changes.iter().any(narrows);
     let apart = changes.iter().filter(|change| change.key == PodKey::AntiAffinity).find_map(|change| change.after.as_deref());
@@ -21,8 +21,9 @@ pub(super) fn of_template(s: &Situation<'_>, changes: &[PodChange], nodes: Optio
     of_pods(&s.asks.clone().with(changes), s.status.members.len() as u16, nodes)
 }
 
-/// Whether so many pods find a node each: none that takes one, or fewer places than pods that must be apart, is certain to fail, unless nodes may
-/// be added.
+/// Checks that `members` pods can be scheduled.
+///
+/// Blocks if no node fits, or if anti-affinity needs more nodes or zones than there are. Only warns if the cluster may add nodes.
 pub(super) fn of_pods(asks: &PodAsks, members: u16, nodes: &[Node]) -> Vec<Guard> {
     let fit = NodeFit::of(nodes, asks);
     let fails = if fit.may_grow { Guard::warns } else { Guard::blocks };

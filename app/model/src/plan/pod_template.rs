@@ -1,5 +1,7 @@
-//! The plan of a change of the pod template: one object is written, and then every pod is replaced. In our own layout the panel does that itself,
-//! the leader last; where an operator runs the ensemble, it does, the highest number first, whoever leads.
+//! Plans a pod template change: one object is written, then every pod is replaced.
+//!
+//! For its own StatefulSets, Menagerie replaces the pods, the leader last. An operator replaces them from the highest ordinal down,
+//! regardless of the leader.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
@@ -17,12 +19,12 @@ use crate::{
     kubernetes::node::Node,
 };
 
-/// Writing the template until its controller has seen it.
+/// Time from writing the template until its controller has observed it.
 const WRITE_S: u16 = 2;
 /// An operator's status follows its StatefulSet every 30 s (pravega, measured: 31 s for three members).
 const OPERATOR_S: u16 = 30;
 
-/// What a change of the pod template would do. `nodes` are those of the cluster, where they are seen.
+/// Plans a pod template change. `nodes` are the cluster's nodes, if they can be read.
 pub fn plan(s: &Situation<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Plan {
     let mut guards = conditions(s);
     let count = changes.len() as u16;
@@ -34,7 +36,7 @@ pub fn plan(s: &Situation<'_>, changes: &[PodChange], nodes: Option<&[Node]>) ->
     Plan::new(s, Intent::PodTemplate { changes: changes.to_vec() }, guards, rehearsed)
 }
 
-/// What stands in the way of any change of the pod template.
+/// Returns the reason why the pod template can't be changed, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
@@ -53,7 +55,7 @@ fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     guards
 }
 
-/// A heap that is lowered has to hold the data as before. One that is smaller than the data alone never does; a raised one is never worse.
+/// Checks that a lowered heap still fits the data, and blocks if the data alone would fill it. Raising the heap is always safe.
 fn heap_holds(s: &Situation<'_>, changes: &[PodChange]) -> Option<Guard> {
     let number = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
@@ -72,15 +74,17 @@ fn kept(s: &Situation<'_>, object: Option<&PodObject>) -> Guard {
     if object.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
-/// Voters that do not serve, and that another template may bring back, as after one that no node can take. In our own layout that is the only one that
-/// is out: taking it away costs nothing, and the others are not touched before it serves. Where whoever runs the ensemble replaces the pods, all that are
-/// out are spared as long as that costs no more: by order Kubernetes takes nobody while any is out.
+/// Returns the non-serving voters that don't block, because a new template may fix them (an unschedulable pod, for example).
+///
+/// If Menagerie replaces the pods, only a sole down voter qualifies: deleting it costs nothing, and the others aren't touched until it
+/// serves. If the owner replaces them, all down voters qualify as long as the quorum is safe. With ordered pod management, Kubernetes
+/// deletes no pod while any is down.
 fn template_heals(s: &Situation<'_>, object: Option<&PodObject>) -> Vec<MyId> {
     let lost: Vec<&Member> = s.voters().filter(|voter| !voter.state.serves()).collect();
     let has_pod = |voter: &&Member| voter.facts.is_some();
     let is_wanted = |voter: &&Member| u16::from(voter.myid) <= s.status.replicas;
     let are_spared = match object.map(|object| object.home) {
-        // Nobody waits for one that is wanted no more, and no template brings it back.
+        // Kubernetes doesn't wait for a member that was scaled away, and no template brings it back.
         Some(PodHome::Pravega | PodHome::OpenSaola) if s.leader().is_some() => {
             let is_awaited = lost.iter().filter(|voter| is_wanted(voter)).any(has_pod);
             is_awaited || !lost.iter().any(is_wanted) && survives(s, |voter| voter.state.serves())
@@ -91,13 +95,15 @@ fn template_heals(s: &Situation<'_>, object: Option<&PodObject>) -> Vec<MyId> {
     lost.iter().filter(|_| are_spared).map(|voter| voter.myid).collect()
 }
 
-/// Whether one more can be lost of these.
+/// Returns whether the voters that `up` selects keep a quorum after losing one more.
 fn survives(s: &Situation<'_>, there: impl Fn(&Member) -> bool) -> bool {
     let there: Vec<MyId> = s.voters().filter(|voter| there(voter)).map(|voter| voter.myid).collect();
     s.status.votes().survive(&there) > Some(0)
 }
 
-/// Where it starts pods in parallel, as for Stackable, Kubernetes begins with the highest, and then takes the next one away, whoever else is down.
+/// Returns whether the quorum survives a rollout with parallel pod management, which Stackable uses.
+///
+/// Kubernetes starts with the highest ordinal and then deletes the next pod, even if others are down.
 fn bears_the_next(s: &Situation<'_>) -> bool {
     let highest = s.status.members.iter().map(|member| member.myid).max();
     survives(s, |voter| voter.state.serves() || Some(voter.myid) == highest)
@@ -110,7 +116,7 @@ fn rehearse(s: &Situation<'_>, changes: &[PodChange]) -> Rehearsal {
     thought.quiet(Step::WritePodTemplate { object: object.clone() }, WRITE_S);
     thought.writes(format!("{} {}/{}", object.home.kind(), s.status.name.namespace, object.name), lines(s, &object, changes));
     if object.home.rolls_by_itself() {
-        // Drawn is the member of the highest number, with which the operator begins; the others follow in the same step.
+        // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
         let first = s.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
         let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(back_s(s)));
         thought.restart(Step::AwaitPods { object }, first, about_s);

@@ -1,22 +1,23 @@
-//! A plan played through in thought: who votes and who serves while and after each step. What is drawn on the plan page is what is
-//! checked here: a step never leaves fewer serving voters than are needed, except where the plan says so.
+//! Simulates which members vote and serve during and after each step of a plan.
+//!
+//! The plan page renders this result. No step leaves fewer serving voters than the quorum needs, unless the plan warns of it.
 
 use std::collections::BTreeMap;
 
 use super::{DiffLine, PlannedStep, Situation, Step, Write};
 use crate::{Cell, MyId, Strip, Votes};
 
-/// The outcome of a rehearsal.
+/// The result of a simulation.
 pub(super) struct Rehearsed {
     pub steps: Vec<PlannedStep>,
     pub writes: Vec<Write>,
     pub after: Strip,
 }
 
-/// The members in thought, and the steps so far.
+/// The simulated members and the steps so far.
 pub(super) struct Rehearsal {
     members: BTreeMap<MyId, Place>,
-    /// As configured; no plan changes who votes where there are weights.
+    /// The configured weights. No plan changes the voters of a weighted ensemble.
     weights: Option<Votes>,
     steps: Vec<PlannedStep>,
     writes: Vec<Write>,
@@ -29,7 +30,7 @@ struct Place {
 }
 
 impl Rehearsal {
-    /// Begins with the members as they are.
+    /// Starts from the members' current state.
     pub fn of(s: &Situation<'_>) -> Self {
         let place = |member: &crate::Member| (member.myid, Place { cell: member.cell, votes: member.votes() });
         Self {
@@ -40,18 +41,17 @@ impl Rehearsal {
         }
     }
 
-    /// Members with a vote.
     pub fn voters(&self) -> usize {
         self.members.values().filter(|place| place.votes).count()
     }
 
-    /// A step that takes nobody away.
+    /// Adds a step that changes no member.
     pub fn quiet(&mut self, step: Step, about_s: u16) {
         let during = self.strip();
         self.steps.push(PlannedStep { step, during, about_s });
     }
 
-    /// A member is away and comes back as a follower; if it led, another one leads then.
+    /// Restarts a member, which returns as a follower. If it was the leader, another is elected.
     pub fn restart(&mut self, step: Step, myid: MyId, about_s: u16) {
         let led = self.leads(myid);
         self.set(myid, Cell::Syncing);
@@ -62,7 +62,7 @@ impl Rehearsal {
         self.set(myid, if led && self.voters() == 1 { Cell::Leader } else { Cell::Follower });
     }
 
-    /// A new server joins without a vote; one that has its vote still comes back to it.
+    /// Starts a server. A new one joins without a vote, and an existing voter keeps its vote.
     pub fn start(&mut self, step: Step, myid: MyId, about_s: u16) {
         let votes = self.members.get(&myid).is_some_and(|place| place.votes);
         self.members.insert(myid, Place { cell: Cell::Syncing, votes });
@@ -70,7 +70,7 @@ impl Rehearsal {
         self.set(myid, Cell::Follower);
     }
 
-    /// Servers join one after the other and each gets its vote in the same step, by an operator's own means.
+    /// Adds servers through an operator, which starts them one by one and gives them their votes within the step.
     pub fn join(&mut self, step: Step, joiners: &[MyId], about_s: u16) {
         for myid in joiners {
             self.members.insert(*myid, Place { cell: Cell::Syncing, votes: true });
@@ -79,7 +79,7 @@ impl Rehearsal {
         joiners.iter().for_each(|myid| self.set(*myid, Cell::Follower));
     }
 
-    /// A voter gives up its vote and goes in one step; if it led, another one leads then.
+    /// Removes a voter's vote and its pod in one step. If it was the leader, another is elected.
     pub fn leave(&mut self, step: Step, myid: MyId, about_s: u16) {
         let led = self.leads(myid);
         self.members.remove(&myid);
@@ -89,26 +89,25 @@ impl Rehearsal {
         self.quiet(step, about_s);
     }
 
-    /// All of them are so from the step on.
+    /// Puts all members into `state` from this step on.
     pub fn all(&mut self, step: Step, cell: Cell, about_s: u16) {
         self.members.values_mut().for_each(|place| place.cell = cell);
         self.quiet(step, about_s);
     }
 
-    /// All of them serve at the end of the step, under one leader.
+    /// Adds a step after which all members serve under one leader.
     pub fn serve(&mut self, step: Step, about_s: u16) {
         self.quiet(step, about_s);
         self.members.values_mut().for_each(|place| place.cell = Cell::Follower);
         self.elect();
     }
 
-    /// All of them go.
     pub fn end_all(&mut self, step: Step, about_s: u16) {
         self.members.clear();
         self.quiet(step, about_s);
     }
 
-    /// Synced servers get their votes, all at once.
+    /// Promotes synced servers to voters, all at once.
     pub fn give_votes(&mut self, step: Step, myids: &[MyId], about_s: u16) {
         for myid in myids {
             self.members.insert(*myid, Place { cell: Cell::Follower, votes: true });
@@ -116,7 +115,7 @@ impl Rehearsal {
         self.quiet(step, about_s);
     }
 
-    /// Voters become servers without a vote, all at once; if one of them led, another one leads then.
+    /// Demotes voters, all at once. If one was the leader, another is elected.
     pub fn take_votes(&mut self, step: Step, myids: &[MyId], about_s: u16) {
         let led = myids.iter().any(|myid| self.leads(*myid));
         for (_, place) in self.members.iter_mut().filter(|(myid, _)| myids.contains(myid)) {
@@ -129,24 +128,23 @@ impl Rehearsal {
         self.quiet(step, about_s);
     }
 
-    /// One that is gone already is drawn no more.
+    /// Drops a member that is already gone, without adding a step.
     pub fn forget(&mut self, myid: MyId) {
         self.members.remove(&myid);
     }
 
-    /// A server without a vote goes.
+    /// Stops a server that has no vote.
     pub fn stop(&mut self, step: Step, myid: MyId, about_s: u16) {
         self.members.remove(&myid);
         self.quiet(step, about_s);
     }
 
-    /// Says what the step that was just added writes.
+    /// Records a write for the most recently added step.
     pub fn writes(&mut self, object: String, lines: Vec<DiffLine>) {
         let step = self.steps.len().saturating_sub(1) as u16;
         self.writes.push(Write { object, step, lines });
     }
 
-    /// The steps, what they write, and the strip at the end.
     pub fn end(self) -> Rehearsed {
         let after = self.strip();
         Rehearsed { steps: self.steps, writes: self.writes, after }
@@ -162,7 +160,7 @@ impl Rehearsal {
         self.members.get(&myid).is_some_and(|place| place.cell == Cell::Leader)
     }
 
-    /// Any synced voter can win the election; drawn is the first that did not lead before.
+    /// Makes the first following voter the leader. In reality any synced voter can win.
     fn elect(&mut self) {
         if let Some(place) = self.members.values_mut().find(|place| place.votes && place.cell == Cell::Follower) {
             place.cell = Cell::Leader;

@@ -1,7 +1,9 @@
-//! The plan of a repair: a change came to nothing, as its first member does not come up by it. Members that serve are not touched. In our own layout the
-//! template and the settings by which they serve are put back (`own`). Where pravega's operator carries out an upgrade, it acts on nothing any more once
-//! it has said `UpgradeFailed`, so the image is put back, the operator's status is put right, and the pod that cannot start is replaced, which
-//! Kubernetes does not do by itself (kubernetes#67250). One that failed only because it took too long goes on.
+//! Plans the repair of a failed change, where the first member didn't start with it. Serving members aren't touched.
+//!
+//! For Menagerie's own StatefulSets, the last known good template and settings are restored (`native`).
+//!
+//! The pravega operator stops reconciling once it reports `UpgradeFailed`. The repair restores the image, resets the operator's status and
+//! replaces the stuck pod, which Kubernetes doesn't do itself (kubernetes#67250). An upgrade that only timed out is resumed.
 
 mod own;
 
@@ -20,14 +22,14 @@ use crate::{
     kubernetes::image::split,
 };
 
-/// Writing the image.
+/// Time to write the image.
 const WRITE_S: u16 = 1;
-/// pravega's operator looks at everything every 30 s.
+/// The pravega operator reconciles every 30 s.
 const PASS_S: u16 = 30;
-/// What kubelet says of a container that it does not get to run by waiting. Each time that it tries once more an image is `ErrImagePull` for a moment.
+/// The kubelet's reasons for a container that won't start by waiting. `ErrImagePull` appears briefly on every pull retry.
 const CANNOT_START: [&str; 5] = ["ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "CrashLoopBackOff"];
 
-/// What a repair would do.
+/// Plans a repair.
 pub fn plan(s: &Situation<'_>, before: &Before) -> Plan {
     if own::is_ours(s) {
         return own::plan(s, before);
@@ -43,13 +45,14 @@ pub fn plan(s: &Situation<'_>, before: &Before) -> Plan {
     Plan::new(s, Intent::Repair, guards, thought.end())
 }
 
-/// What stands in its way once it has begun: by then nothing may be left that says why it is needed.
+/// Returns the blocker for a repair in progress. Doesn't check that it is needed, because the symptoms may be gone by then.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     let conditions = if own::is_ours(s) { own::conditions(s) } else { conditions(s) };
     Guard::obstacle(conditions)
 }
 
-/// Whether a change has failed, or waits for a pod that cannot start. Such a pod may also be left once its operator has nothing more to say.
+/// Returns whether a change has failed or is waiting for a pod that can't start. Such a pod can remain after the operator stops reporting a
+/// problem.
 pub fn is_needed(s: &Situation<'_>) -> bool {
     let has_failed = || s.troubles.iter().any(|(trouble, _)| matches!(trouble, OwnerTrouble::UpgradeFailed { .. }));
     match s.status.driver {
@@ -64,19 +67,19 @@ fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     let outcome = if image.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks };
     let before = Guard { outcome, fact: GuardFact::ImageBefore { image } };
     let spared: Vec<MyId> = stuck(s).map(|member| member.myid).collect();
-    // Of one member there is nobody to lead while it is out.
+    // A single-member ensemble has no leader while that member is down.
     let leader = guards::one_leader(s).filter(|_| s.voters().count() > 1 || spared.is_empty());
     let all = [guards::managed_by_other(s), may, leader, guards::data_agrees(s), Some(before), guards::no_other_operation(s)];
     all.into_iter().flatten().chain(copies::of_stuck(s)).chain(guards::voters_serve(s, &spared)).collect()
 }
 
-/// The image with which it goes on: that of before, or the newest where no pod is kept from starting by it.
+/// Returns the image to continue with: the newest if no pod fails to start, and otherwise the previous one.
 fn wanted_image<'a>(s: &Situation<'a>) -> Option<&'a str> {
     let goes_back = s.status.members.iter().any(|member| cannot_start(member) || has_crashed(member));
     s.status.image.as_deref().filter(|_| !goes_back).or_else(|| image_before(s))
 }
 
-/// Members that do not serve, whose pods run another image than those that do.
+/// Returns the non-serving members whose image differs from that of the serving ones.
 fn stuck<'a>(s: &Situation<'a>) -> impl Iterator<Item = &'a Member> {
     let before = image_before(s);
     s.status.members.iter().filter(move |member| {
@@ -90,12 +93,12 @@ fn cannot_start(member: &Member) -> bool {
     reason.is_some_and(|reason| CANNOT_START.contains(&reason))
 }
 
-/// Between two ends of a server that crashes again and again Kubernetes calls it running.
+/// Detects a crash loop by its restart count, because Kubernetes reports the container as running between crashes.
 fn has_crashed(member: &Member) -> bool {
     !member.state.serves() && member.facts.as_ref().is_some_and(|facts| facts.restarts > 0)
 }
 
-/// The image of the members that serve, and of none that does not: no request and no memory says it, but what runs.
+/// Returns the one image that only serving members run. It is derived from the pods, not from a request or stored state.
 fn image_before<'a>(s: &Situation<'a>) -> Option<&'a str> {
     let images = |serving: bool| -> BTreeSet<&'a str> {
         let members = s.status.members.iter().filter(move |member| member.state.serves() == serving);
@@ -103,7 +106,7 @@ fn image_before<'a>(s: &Situation<'a>) -> Option<&'a str> {
     };
     let (serving, others) = (images(true), images(false));
     let mut good = serving.difference(&others);
-    // Of one member only its operator's object tells what ran before.
+    // With a single member, only the operator's object knows the previous image.
     let told = s.served.image.as_deref().filter(|_| serving.is_empty());
     good.next().copied().filter(|_| good.next().is_none()).or(told)
 }

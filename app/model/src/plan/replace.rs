@@ -1,5 +1,6 @@
-//! The plan of replacing one member that is lost for good: its node is dead, its volume is gone or broken. What is left of it is deleted, and the new,
-//! empty member is filled by the others, which have to hold a quorum without it.
+//! Plans the replacement of a permanently lost member, whose node is dead or whose volume is gone or corrupt.
+//!
+//! Its pod and claims are deleted. The new, empty member syncs from the others, which must form a quorum without it.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,25 +14,24 @@ use crate::{
     ensemble::{driver::Layout, finding::Finding, member::Member, storage::Place},
 };
 
-/// What Kubernetes says of a claim whose volume is there no more.
+/// The phase of a claim whose volume no longer exists.
 const LOST: &str = "Lost";
-/// How charts begin the names of claims for the transaction log.
+/// The prefixes that Helm charts use for transaction log claims.
 const LOG_TEMPLATES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
 
-/// A member that is to be replaced, as it was planned: nothing that comes after it is touched.
+/// The member to replace, as it was at planning time. Objects created later aren't touched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LostMember {
     pub myid: MyId,
-    /// Its pod's name.
     pub pod: String,
-    /// Its pod, where there is one.
+    /// The pod's UID, if the pod exists.
     pub uid: Option<String>,
-    /// Its claim, where there is one.
+    /// The data claim, if it exists.
     pub claim: Option<PlannedClaim>,
-    /// The claim of its transaction log, if that is another one. A server refuses a log without its snapshots, so both go.
+    /// The transaction log's claim, if separate. A server refuses a log without its snapshots, so both are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub log_claim: Option<PlannedClaim>,
-    /// The node of its pod, where that is gone or out of reach.
+    /// The pod's node, if it is gone or unreachable.
     pub node: Option<String>,
 }
 
@@ -44,7 +44,7 @@ impl LostMember {
 
 /// Returns the member's second claim that holds snapshots or the transaction log.
 ///
-/// A member that never ran may not tell where these lie. Then the usual names decide.
+/// Falls back to conventional names if the locations are unknown, as they may be for a member that never ran.
 pub fn log_claim(member: &Member) -> Option<&String> {
     let storage = &member.storage;
     let is_unknown = [&storage.data, &storage.log].contains(&&Place::Unknown);
@@ -53,25 +53,24 @@ pub fn log_claim(member: &Member) -> Option<&String> {
     storage.beside.iter().find(is_in_use).or_else(|| storage.beside.iter().find(is_named_so).filter(|_| is_unknown))
 }
 
-/// A claim that is to be deleted, as it was planned.
+/// A claim to delete, as it was at planning time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedClaim {
     pub name: String,
     pub uid: String,
 }
 
-/// What nobody has in memory, asked when it is planned.
+/// Facts about the member's claims and node that aren't cached, and are read at planning time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Remains {
-    /// The uid of its claim.
     pub claim_uid: Option<String>,
     /// The claim that `log_claim` names.
     pub log_claim: Option<PlannedClaim>,
-    /// Whether its node is gone or out of reach.
+    /// Whether the node is gone or unreachable.
     pub node_is_lost: bool,
 }
 
-/// What replacing a member would do.
+/// Plans the replacement of a member.
 pub fn plan(s: &Situation<'_>, myid: MyId, remains: &Remains) -> Plan {
     let mut guards = conditions(s, myid);
     let mut thought = Rehearsal::of(s);
@@ -93,12 +92,12 @@ pub fn plan(s: &Situation<'_>, myid: MyId, remains: &Remains) -> Plan {
     Plan::new(s, Intent::Replace { myid }, guards, thought.end())
 }
 
-/// What stands in the way of replacing that member.
+/// Returns the reason why the member can't be replaced, if there is one.
 pub fn obstacle(s: &Situation<'_>, myid: MyId) -> Option<GuardFact> {
     Guard::obstacle(conditions(s, myid))
 }
 
-/// The member that a person would replace: the first that does not serve for a reason that does not pass by itself. None is offered while all is well.
+/// Returns the member to suggest for replacement: the first with a problem that won't resolve itself. `None` for a healthy ensemble.
 pub fn candidate(s: &Situation<'_>) -> Option<MyId> {
     let tried = |member: &Member| s.served.is_by_untried_template(&s.status.members, member);
     let odd = s.status.odd_one();
@@ -131,8 +130,8 @@ fn conditions(s: &Situation<'_>, myid: MyId) -> Vec<Guard> {
                 s.status.is_unwanted(member).then(|| Guard::blocks(GuardFact::MemberUnwanted { myid, replicas: s.status.replicas })),
             );
             guards.extend(still_there(member).filter(|_| s.status.odd_one() != Some(myid)));
-            // Its data may be sound: what keeps it from starting would keep its successor, too. Where no repair puts the template back first, that would
-            // leave no way for one that is lost.
+            // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
+            // restore the template, or a lost member could never be replaced.
             let tried = s.served.is_by_untried_template(&s.status.members, member) && !member.state.serves();
             let is_repairable = tried && s.status.layout == Layout::Menagerie;
             guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::NeverServed { what: Untried::Template })));
@@ -142,7 +141,9 @@ fn conditions(s: &Situation<'_>, myid: MyId) -> Vec<Guard> {
     guards
 }
 
-/// One whose data differs makes room for a copy of what the others agree on. While another one differs, what is sound is for a person to find out.
+/// Allows replacing the one diverged member with a copy of the data that the others agree on.
+///
+/// Blocks if another member has diverged, because a user must then decide which data is correct.
 fn data_agrees(s: &Situation<'_>, myid: MyId) -> Option<Guard> {
     if s.status.odd_one() == Some(myid) { Some(Guard::warns(GuardFact::OneDiffers { myid })) } else { guards::data_agrees(s) }
 }
@@ -155,7 +156,7 @@ fn has_lost_volume(member: &Member) -> bool {
     member.volume.as_ref().is_some_and(|volume| volume.phase == LOST)
 }
 
-/// Data that serves is not thrown away; and of a member that nobody could ask it is not known whether it does.
+/// Blocks if the member is serving or starting, so that good data isn't discarded. A member whose volume is lost is exempt.
 fn still_there(member: &Member) -> Option<Guard> {
     let myid = member.myid;
     match member.state {
@@ -166,7 +167,7 @@ fn still_there(member: &Member) -> Option<Guard> {
     }
 }
 
-/// The others must hold a quorum without it: they have every write that was committed, and fill it.
+/// Checks that the other voters form a quorum, which has every committed write for the new member to sync.
 fn others_hold(s: &Situation<'_>, myid: MyId) -> Guard {
     let voters = s.voters().count() as u16;
     let serving = s.voters().filter(|voter| voter.myid != myid && voter.serves_on()).count() as u16;

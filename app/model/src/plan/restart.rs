@@ -1,5 +1,7 @@
-//! The plan of a restart: members that do not serve first, then observers, then followers, the leader last, so that there is one election
-//! at most. It deletes nothing and asks nobody. That whoever runs the ensemble does it instead is a choice (`by_owner`).
+//! Plans a rolling restart.
+//!
+//! Non-serving members go first, then observers, then followers and finally the leader, so there is at most one election. Alternatively,
+//! the owner performs the restart (`by_owner`).
 
 mod by_owner;
 mod ways;
@@ -22,12 +24,12 @@ use crate::{
     },
 };
 
-/// From the deletion of a pod until its server follows again, where an image is present (measured: 4.4 to 8.8 s with 200,000 znodes).
+/// Time from deleting a pod until its server follows again, if the image is present (measured: 4.4 to 8.8 s with 200,000 znodes).
 pub(super) const BACK_S: u16 = 8;
-/// Writes stop during the election after a leader went (measured: 1.1 to 1.9 s).
+/// Time for which writes stop during a leader election (measured: 1.1 to 1.9 s).
 pub(super) const ELECTION_S: u16 = 2;
 
-/// The start of a member of pravega's operator, with its default probes (measured: 61 to 64 s for two members).
+/// Startup time of a member under the pravega operator with its default probes (measured: 61 to 64 s for two members).
 pub(super) const PRAVEGA_START_S: u16 = 30;
 /// The stop hook of pravega's image waits this long while clients are connected.
 const PRAVEGA_DRAIN_S: u16 = 30;
@@ -43,7 +45,7 @@ pub(super) fn back_s(s: &Situation<'_>) -> u16 {
     }
 }
 
-/// What a restart of every member would do.
+/// Plans a restart of every member.
 pub fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
     match by {
         RestartBy::Panel => by_panel(s),
@@ -54,7 +56,7 @@ pub fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
 fn by_panel(s: &Situation<'_>) -> Plan {
     let spared = restart_heals(s);
     let mut guards = guards::common(s);
-    // By a restart members take over a list that was corrected.
+    // A restart is how members pick up a corrected server list, so differing lists only warn.
     guards.iter_mut().filter(|guard| guard.fact == GuardFact::ListsDiffer).for_each(|guard| guard.outcome = GuardOutcome::Warns);
     guards.extend(guards::owners_well(s, OwnerTrouble::blocks_restart));
     guards.extend(guards::voters_serve(s, &spared));
@@ -79,7 +81,7 @@ fn by_panel(s: &Situation<'_>) -> Plan {
     Plan::new(s, Intent::RESTART, guards, rehearsed)
 }
 
-/// These only warn, because the cause may have been removed, so that only the restart is missing.
+/// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may already have been removed.
 fn lasting_faults(s: &Situation<'_>) -> Vec<Guard> {
     let warning = |finding: &Finding| match finding {
         Finding::Faulty { members, fault } if !fault.may_pass() => {
@@ -90,12 +92,12 @@ fn lasting_faults(s: &Situation<'_>) -> Vec<Guard> {
     s.status.findings.iter().filter_map(warning).collect()
 }
 
-/// What stands in its way, where this panel does it.
+/// Returns the reason why Menagerie can't restart the members itself, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     by_panel(s).obstacle().cloned()
 }
 
-/// The order: not serving, observers, followers, the leader.
+/// Sorts members into restart order: non-serving members, observers, followers, the leader.
 pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>) -> Vec<&'a Member> {
     let mut members: Vec<&Member> = members.collect();
     members.sort_by_key(|member| {
@@ -110,14 +112,17 @@ pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>
     members
 }
 
-/// The member that goes first, where members restart or one is replaced: looked at before anything is done, one that its restart may heal is not missed. Where an
-/// operator replaces the pods, it is the one that the plan spares.
+/// Returns the first member to be restarted or replaced. It may be down when the guards are rechecked, because its restart may fix it.
+///
+/// If an operator replaces the pods, this is the down voter that the plan tolerates.
 pub fn first(plan: &Plan) -> Option<MyId> {
     taken(plan).or_else(|| spared(plan))
 }
 
-/// The same while the plan is carried out. Where an operator replaces the pods, the voter that the plan spares may serve again and another one be out instead: who
-/// lost a leader is out until the next one is elected.
+/// Returns the equivalent of `first_member` while the plan is running.
+///
+/// If an operator replaces the pods, the tolerated voter may be serving again while another is down, because a member that loses its leader
+/// doesn't serve until the next is elected.
 pub fn first_now(plan: &Plan, members: &[Member]) -> Option<MyId> {
     let out = || members.iter().filter(|member| member.votes() && !member.state.serves()).map(|member| member.myid);
     taken(plan).or_else(|| spared(plan).and_then(|planned| out().find(|myid| *myid == planned).or_else(|| out().next())))
@@ -138,8 +143,10 @@ fn spared(plan: &Plan) -> Option<MyId> {
     })
 }
 
-/// The one voter that answers without serving: a new start may bring it back, and taking it away costs nothing. A voter that is down
-/// is not such a one (Kubernetes starts it anew by itself), and of two such voters one would be lost while the other restarts.
+/// Returns the only non-serving voter, if it still responds. A restart may fix it and costs nothing.
+///
+/// A voter that is down doesn't qualify, because Kubernetes restarts it anyway. Nor do two voters, because one would be missing while the
+/// other restarts.
 fn restart_heals(s: &Situation<'_>) -> Vec<MyId> {
     let heals = |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
     let lost: Vec<&Member> = s.voters().filter(|voter| !voter.state.serves()).collect();
@@ -149,7 +156,7 @@ fn restart_heals(s: &Situation<'_>) -> Vec<MyId> {
     }
 }
 
-/// For how long writes stop, in seconds, once for all members.
+/// Returns one warning about the write outage of the whole restart.
 pub(super) fn writes_pause(s: &Situation<'_>) -> Option<Guard> {
     match s.voters().count() {
         0 => None,
@@ -158,15 +165,16 @@ pub(super) fn writes_pause(s: &Situation<'_>) -> Option<Guard> {
     }
 }
 
-/// Members without whom the others hold no quorum: each of two voters, and one whose weight alone decides.
+/// Warns of members without which there is no quorum: either of two voters, or one with a decisive weight.
 pub(super) fn quorum_stops(s: &Situation<'_>) -> Option<Guard> {
     let (votes, all) = (s.status.votes(), s.voters().map(|voter| voter.myid).collect::<Vec<_>>());
     let pods: Vec<String> = s.voters().filter(|voter| votes.need(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
     (!pods.is_empty()).then(|| Guard::warns(GuardFact::QuorumStops { pods }))
 }
 
-/// Pods are deleted one by one, so a strategy that never replaces them by itself does no harm. Worth saying, not worth a warning; and not even
-/// worth saying where our own layout has it, which is meant to.
+/// Reports an unusual update strategy. The guard passes, because Menagerie deletes the pods itself.
+///
+/// `OnDelete` is expected on Menagerie's own StatefulSets and isn't reported.
 fn update_strategy(s: &Situation<'_>) -> Option<Guard> {
     let own = s.status.layout == Layout::Menagerie && s.update_strategy == "OnDelete";
     let differs = s.update_strategy != "RollingUpdate" && !own;
@@ -181,15 +189,15 @@ fn rehearse(s: &Situation<'_>) -> Rehearsal {
     thought
 }
 
-/// Every member, one after the other, the leader last.
+/// Adds a restart step for every member, the leader last.
 pub(super) fn each(thought: &mut Rehearsal, s: &Situation<'_>) {
     those(thought, s, |_| true);
 }
 
-/// The same for some of them.
+/// Adds a restart step for every member that `filter` selects, the leader last.
 pub(super) fn those(thought: &mut Rehearsal, s: &Situation<'_>, is_one: impl Fn(&Member) -> bool) {
     let leader = s.leader();
-    // A member whose pod is not there has nothing to delete; a guard blocks where that matters.
+    // A member without a pod has nothing to delete. A guard blocks the plan if that matters.
     for member in order(s.status.members.iter().filter(|member| is_one(member)), leader) {
         let Some(facts) = &member.facts else { continue };
         let leads = Some(member.myid) == leader;

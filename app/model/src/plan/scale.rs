@@ -1,6 +1,9 @@
-//! The plan of a change of size, by `reconfig`: new servers first join without a vote, and one change of the configuration gives all of them their
-//! votes once they are synced; shrinking, one change takes all votes before any pod goes. So there is never an even number of voters that was not
-//! there before. Where an operator runs the ensemble, its number is written instead. It changes nothing itself.
+//! Plans scaling with `reconfig`.
+//!
+//! New servers join without a vote, and one `reconfig` promotes them all once they are synced. When scaling down, one `reconfig` removes
+//! all votes before any pod stops. Scaling therefore never introduces an even number of voters.
+//!
+//! If an operator manages the ensemble, the size is written to its object instead.
 
 mod by_owner;
 mod healed;
@@ -20,10 +23,10 @@ use crate::{
     },
 };
 
-/// Writes stop while another member takes over from a leader that is removed (measured: a new leader within 0.5 s).
+/// Time for which writes stop while a removed leader hands over (measured: a new leader within 0.5 s).
 const HANDOVER_S: u16 = 1;
 
-/// What a change to `to` voters would do.
+/// Plans scaling to `to` voters.
 pub fn plan(s: &Situation<'_>, to: u16) -> Plan {
     let fault = SizeFault::of(to).or_else(|| is_settled_at(s, to).then_some(SizeFault::Same));
     let mut guards = conditions(s, to);
@@ -55,23 +58,24 @@ pub fn plan(s: &Situation<'_>, to: u16) -> Plan {
     Plan::new(s, Intent::Scale { to }, guards, rehearsed)
 }
 
-/// Whether a change to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which blocks it.
+/// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which
+/// blocks it.
 pub fn needs_typed_name(now: &Strip, to: u16) -> bool {
     SizeFault::of(to).is_none() && usize::from(to) < now.voters.len()
 }
 
-/// What stands in the way of any change of size, whatever the target.
+/// Returns a blocker if every target size is blocked.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     let in_the_way = obstacle_to(s, s.status.replicas)?;
     SIZES.iter().all(|to| obstacle_to(s, *to).is_some()).then_some(in_the_way)
 }
 
-/// What stands in the way of a change to this size, while it is under way, too.
+/// Returns the blocker for scaling to `to`. Also applies while the operation is running.
 pub fn obstacle_to(s: &Situation<'_>, to: u16) -> Option<GuardFact> {
     Guard::obstacle(conditions(s, to))
 }
 
-/// The guards that hold at every step.
+/// Returns the guards that must hold at every step.
 fn conditions(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     let mut guards = guards::common(s);
     guards.extend(guards::voters_serve(s, &healed(s.status, to)));
@@ -80,8 +84,10 @@ fn conditions(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     guards
 }
 
-/// A foreign StatefulSet's lists of members are not ours to guess: with another layout `spec.replicas` alone has lost data (bitnami/charts
-/// #32542). An ensemble of our layout needs the super-user, and members that take part in elections (a standalone server knows no `reconfig`).
+/// Checks that Menagerie knows how to scale the ensemble.
+///
+/// A third-party StatefulSet's server lists can't be guessed, and changing only `spec.replicas` has lost data (bitnami/charts#32542).
+/// Menagerie's own StatefulSets need the super-user, and members in quorum mode, because a standalone server has no `reconfig`.
 fn layout_understood(s: &Situation<'_>) -> Vec<Guard> {
     match s.status.layout {
         Layout::Other => return vec![Guard::blocks(GuardFact::LayoutUnderstood { understood: false })],
@@ -97,7 +103,7 @@ fn layout_understood(s: &Situation<'_>) -> Vec<Guard> {
     vec![Guard::passes(GuardFact::LayoutUnderstood { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
 }
 
-/// Sizes that the operator cannot carry out are not written to its object.
+/// Blocks sizes that the operator doesn't support, and warns of a short grace period.
 fn owner_sizes(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     let Some(size) = s.size else { return Vec::new() };
     let fits = (size.least..=size.most).contains(&to) && size.declared.is_some();
@@ -107,14 +113,14 @@ fn owner_sizes(s: &Situation<'_>, to: u16) -> Vec<Guard> {
     guards
 }
 
-/// Whether the first `to` members have a vote and there are no others.
+/// Returns whether exactly the first `to` members exist and vote.
 fn is_settled_at(s: &Situation<'_>, to: u16) -> bool {
     let mut voters: Vec<u16> = s.voters().map(|voter| u16::from(voter.myid)).collect();
     voters.sort_unstable();
     s.status.replicas == to && voters.iter().copied().eq(1..=to)
 }
 
-/// Even numbers of voters on the way, which an operator passes, and a leader that loses its vote.
+/// Warns of even voter counts that an operator passes through, and of a leader that loses its vote.
 fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
     let mut even: Vec<u16> = steps.iter().map(|planned| planned.during.voters.len() as u16).filter(|voters| voters % 2 == 0).collect();
     even.sort_unstable();
@@ -127,7 +133,7 @@ fn on_the_way(s: &Situation<'_>, steps: &[super::PlannedStep]) -> Vec<Guard> {
     guards
 }
 
-/// What a smaller ensemble loses.
+/// Warns of the redundancy and the volumes that scaling down loses.
 fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard> {
     let survives = |voters: u16| Quorum { voters, serving: voters }.survives().unwrap_or_default();
     let (before, after) = (survives(s.voters().count() as u16), survives(to));
@@ -135,7 +141,7 @@ fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard
     if after < before && steps.len() > 1 {
         guards.push(Guard::warns(GuardFact::RedundancyFalls { from: before, to: after }));
     }
-    // Volumes that go before any member does are stale ones, which have their own warning.
+    // Volumes deleted before any member stops are stale ones, which have their own warning.
     let later = steps.iter().skip_while(|planned| !matches!(planned.step, Step::StopMember { .. } | Step::ShrinkByOwner { .. }));
     let claims: Vec<String> =
         later.filter_map(|planned| if let Step::DeleteVolume { claim } = &planned.step { Some(claim.clone()) } else { None }).collect();
@@ -145,7 +151,6 @@ fn losses(s: &Situation<'_>, steps: &[super::PlannedStep], to: u16) -> Vec<Guard
     guards
 }
 
-/// The member with this id, if there is one.
 fn member<'a>(s: &Situation<'a>, myid: MyId) -> Option<&'a Member> {
     s.status.members.iter().find(|member| member.myid == myid)
 }

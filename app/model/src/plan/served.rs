@@ -1,26 +1,27 @@
-//! By what members have served: the template and the settings by which some member has shown that a server comes up. What came after that has shown
-//! nothing yet: it must not become everybody's at once, and it is what a way back leads away from.
+//! The last pod template and settings known to start a server.
+//!
+//! Anything newer is unverified. It must not reach all members at once, and it is what a rollback reverts.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleStatus, Member, Timestamp, action::setting::SettingChange, ensemble::driver::Layout};
 
-/// What is newest, and what is known to have served before it.
+/// The newest configuration, and the last one with which members served.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Served {
-    /// The newest revision of the template, where all members have one template in common.
+    /// The newest template revision, if all members share one template.
     pub newest: Option<String>,
-    /// The revision by which members last served, as this panel noted it.
+    /// The revision with which members last served, as recorded by Menagerie.
     pub noted: Option<String>,
-    /// Settings that were written since members last served by them, each with its value of before.
+    /// The settings written since the last verified ones, each with its previous value.
     pub settings: Vec<SettingChange>,
     /// When settings were last written.
     pub settings_at: Option<Timestamp>,
-    /// The image before the upgrade that its operator tells of.
+    /// The image before the upgrade that the operator reports.
     pub image: Option<String>,
 }
 
-/// Something by which members would be started and by which none has served.
+/// A part of the configuration that members would start with, but that none has served with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Untried {
@@ -30,57 +31,59 @@ pub enum Untried {
     Settings,
 }
 
-/// What is worth noting of how members serve now.
+/// A change to record because members have verified a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct News {
-    /// They serve by this revision, and another one is noted.
+    /// The revision that members serve with, if it differs from the recorded one.
     pub revision: Option<String>,
-    /// They serve by the newest settings, and the values of before are still noted.
+    /// Whether members serve with the newest settings while the previous values are still recorded.
     pub settings: bool,
 }
 
 impl Served {
-    /// What has served on no member although something earlier has.
+    /// Returns the parts with which no member has served, although members served with an earlier version.
     pub fn untried(&self, members: &[Member]) -> Vec<Untried> {
         let template = self.is_template_untried(members).then_some(Untried::Template);
         template.into_iter().chain(self.are_settings_untried(members).then_some(Untried::Settings)).collect()
     }
 
-    /// Whether the newest template has served on no member.
+    /// Returns whether no member has served with the newest template.
     pub fn is_template_untried(&self, members: &[Member]) -> bool {
         let Some(newest) = self.newest.as_deref() else { return false };
         let is_other = |member: &Member| revision(member).is_some_and(|revision| revision != newest);
         self.noted.as_deref() != Some(newest) && !serves_by(members, newest) && (self.noted.is_some() || members.iter().any(is_other))
     }
 
-    /// Whether no member has served by the newest settings.
+    /// Returns whether no member has served with the newest settings.
     pub fn are_settings_untried(&self, members: &[Member]) -> bool {
         let serving = || members.iter().filter(|member| member.state.serves());
         let is_written = self.settings.iter().any(|change| change.before != change.after);
-        // What an earlier release wrote it did not note.
+        // Earlier releases didn't record which settings they wrote.
         let is_older = |member: &Member| self.has_read(member) == Some(false);
         (is_written || self.settings.is_empty() && serving().any(is_older)) && !serving().any(|member| self.has_read(member) == Some(true))
     }
 
-    /// Whether a member that is out was made by a template by which nobody has served.
+    /// Returns whether a down member was created from a template with which no member has served.
     pub fn is_by_untried_template(&self, members: &[Member], member: &Member) -> bool {
         let Some(own) = revision(member) else { return false };
         let has_served = self.noted.as_deref() == Some(own) || serves_by(members, own);
         !has_served && (self.noted.is_some() || members.iter().any(|other| other.state.serves() && revision(other).is_some()))
     }
 
-    /// Whether a member that is out started by settings by which nobody has served.
+    /// Returns whether a down member started with settings with which no member has served.
     pub fn is_by_untried_settings(&self, members: &[Member], member: &Member) -> bool {
         self.are_settings_untried(members) && self.has_read(member) != Some(false)
     }
 
-    /// Whether another template or other settings may bring a member back that is out: it is the one that tried them.
+    /// Returns whether a different template or different settings may fix a down member, because it was the one to try the current ones.
     pub fn may_heal(&self, members: &[Member], member: &Member) -> bool {
-        // While a way back is on its way, what it wrote has not served either.
+        // During a rollback, the restored settings are unverified too.
         self.is_by_untried_template(members, member) || self.are_settings_untried(members) || !self.settings.is_empty()
     }
 
-    /// The revision by which members serve: the noted one if any has it, else that of most of them; the noted one where nobody serves.
+    /// Returns the last known good revision.
+    ///
+    /// This is the recorded one if a serving member has it or if none serves. Otherwise it is the most common one among serving members.
     pub fn last_revision<'a>(&'a self, members: &'a [Member]) -> Option<&'a str> {
         let noted = self.noted.as_deref();
         let of_serving = || members.iter().filter(|member| member.state.serves()).filter_map(revision);
@@ -90,7 +93,9 @@ impl Served {
         of_serving().max_by_key(|one| of_serving().filter(|other| other == one).count())
     }
 
-    /// What is worth noting; `None` where all is known already. Other ensembles than our own have no templates that are ours to put back.
+    /// Returns the update to record, or `None` if the record is current.
+    ///
+    /// Revisions are only recorded for Menagerie's own StatefulSets, because it doesn't roll back other templates.
     pub fn news(&self, status: &EnsembleStatus) -> Option<News> {
         let members = &status.members;
         let mut serving = members.iter().filter(|member| member.state.serves());
@@ -104,8 +109,8 @@ impl Served {
         (revision.is_some() || settings).then(|| News { revision: revision.map(str::to_owned), settings })
     }
 
-    /// The settings that wait for a member that serves by them, once these are written, too. Of one that was written twice the value by which members
-    /// served counts.
+    /// Returns the unverified settings after `changes` are written too. A setting written twice keeps its last known good value as
+    /// `before`.
     pub fn waiting_with(&self, changes: &[SettingChange]) -> Vec<SettingChange> {
         let before =
             |change: &SettingChange| self.settings.iter().find(|earlier| earlier.key == change.key).map(|earlier| earlier.before.clone());
@@ -116,8 +121,9 @@ impl Served {
         others.cloned().chain(with).collect()
     }
 
-    /// Whether a member started after settings were written. Kubernetes tells the start by the second: one within the second of the writing may have
-    /// read either.
+    /// Returns whether the member started after the settings were written.
+    ///
+    /// Kubernetes reports start times in whole seconds, so the result is `None` for a start within the same second.
     fn has_read(&self, member: &Member) -> Option<bool> {
         let (written, started) = (self.settings_at?.whole_second(), member.facts.as_ref()?.started_at?);
         (started != written).then_some(started > written)

@@ -1,4 +1,4 @@
-//! What a plan is made from, besides the wish: the ensemble as it is now and the facts that its status does not carry.
+//! The inputs of planning besides the intent: the ensemble's status, and facts that the status doesn't carry.
 
 use super::Served;
 use crate::{
@@ -12,92 +12,88 @@ use crate::{
     kubernetes::node::PodAsks,
 };
 
-/// The ground that a plan stands on.
+/// The state from which a plan is built.
 #[derive(Clone, Copy, Debug)]
 pub struct Situation<'a> {
     /// The ensemble as last seen.
     pub status: &'a EnsembleStatus,
     /// The StatefulSet after which pods are named.
     pub stateful_set: &'a str,
-    /// What each of its pods asks of a node.
+    /// The scheduling requirements of each pod.
     pub asks: &'a PodAsks,
-    /// Programs that run in the servers' pods beside them, and matter to others.
+    /// Other programs in the members' pods that third parties depend on.
     pub beside: &'a [String],
-    /// Where an operator is told the size, for ensembles that one runs.
+    /// The size field in the operator's object, if an operator manages the ensemble.
     pub size: Option<&'a OwnerSize>,
-    /// What its operator's objects are stuck in now, however short.
+    /// The current problems of the operator's objects, however recent.
     pub troubles: &'a [(OwnerTrouble, Timestamp)],
-    /// The object that takes the volumes with it when it is deleted, where one does.
+    /// The object whose deletion also deletes the volumes, if any.
     pub volumes_go_by: Option<&'a str>,
-    /// The object that takes the volumes away when its members are no longer wanted, where one does.
+    /// The object that deletes the volumes when members are scaled away, if any.
     pub volumes_go_with_members: Option<&'a str>,
-    /// A finalizer of the object that a person declares for which nobody answers any more: a deletion would wait for it for ever.
+    /// A finalizer on the top-level object that no controller handles any more. A deletion would wait for it forever.
     pub idle_finalizer: Option<&'a str>,
-    /// What is known of a stop, while no member is wanted on purpose.
+    /// Set while the ensemble is deliberately stopped.
     pub stopped: Option<&'a Stopped>,
-    /// By what its members have served, and what is newer.
     pub served: &'a Served,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: &'a str,
-    /// Why Kubernetes would not replace the pods one after the other by itself, where it would not.
+    /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.
     pub rollout_hold: Option<&'a RolloutHold>,
-    /// What of its StatefulSets decides how members join and leave.
+    /// The StatefulSet properties that determine how members join and leave.
     pub membership: Membership,
-    /// Whether the panel can authenticate as the ensemble's super-user, which `reconfig` needs.
+    /// Whether Menagerie can authenticate as the ensemble's super-user, which `reconfig` requires.
     pub can_reconfig: bool,
-    /// The operation that holds the ensemble.
+    /// The operation that has locked the ensemble.
     pub running: Option<&'a OperationId>,
-    /// What Kubernetes is known not to give the panel of what the wish needs.
+    /// The Kubernetes permissions that the intent requires and Menagerie is known to lack.
     pub missing: &'a [Permission],
-    /// How long to wait and watch.
     pub pace: Pace,
-    /// The clock.
     pub now: Timestamp,
 }
 
-/// How long the engine waits and watches, in seconds; plans say so beforehand.
+/// The engine's waiting times in seconds, which plans include in their estimates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pace {
-    /// For so long all conditions hold after each member.
+    /// The time for which all checks must hold after each member.
     pub steady_s: u16,
-    /// For so long it watches at the end.
+    /// The time for which the ensemble is watched at the end.
     pub watch_s: u16,
 }
 
 impl Situation<'_> {
-    /// The members that have a vote.
     pub(super) fn voters(&self) -> impl Iterator<Item = &Member> {
         self.status.members.iter().filter(|member| member.votes())
     }
 
-    /// The leader; none while two say they lead.
+    /// Returns the leader, or `None` unless exactly one member claims to lead.
     pub(super) fn leader(&self) -> Option<MyId> {
         self.status.single_leader()
     }
 
-    /// Claims that no wanted member has.
+    /// Returns the claims that belong to no desired member.
     pub(super) fn spare_claims(&self) -> impl Iterator<Item = &String> {
         self.status.spare_volumes.iter().map(|spare| &spare.volume.claim)
     }
 
-    /// Volumes that no wanted member has and that lie where this one has its place.
+    /// Returns the spare volumes with this member's ordinal.
     pub(super) fn spare_volumes_of(&self, myid: MyId) -> impl Iterator<Item = &Volume> {
         let place = u16::from(myid.saturating_sub(1));
         self.status.spare_volumes.iter().map(|spare| &spare.volume).filter(move |volume| ordinal_of(&volume.claim) == Some(place))
     }
 
-    /// Whether no member is wanted, on purpose.
+    /// Returns whether the ensemble was deliberately scaled to zero.
     pub(super) fn is_stopped(&self) -> bool {
         self.stopped.is_some()
     }
 
-    /// Whether an unknown controller owns the StatefulSet.
+    /// Returns whether an unknown controller owns the StatefulSet.
     pub(super) fn is_foreign(&self) -> bool {
         self.status.driver == DriverKind::Foreign
     }
 }
 
-/// The ordinal at the end of a claim's name, `<template>-<statefulset>-<ordinal>`.
+/// Parses the ordinal from a claim name of the form `<template>-<statefulset>-<ordinal>`.
 pub fn ordinal_of(claim: &str) -> Option<u16> {
     claim.rsplit_once('-').and_then(|(_, ordinal)| ordinal.parse().ok())
 }

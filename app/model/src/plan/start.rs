@@ -1,4 +1,4 @@
-//! The plan of a start: as many members are wanted as before the stop, and each finds the list of voters and its data on its own volume.
+//! Plans a start. The size from before the stop is restored, and each member finds the voter list and its data on its own volume.
 
 use super::{DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, Situation, Step, guards, rehearsal::Rehearsal, stop};
 use crate::{
@@ -6,13 +6,13 @@ use crate::{
     ensemble::{owner_trouble::OwnerTrouble, stopped::Stopped},
 };
 
-/// Writing the order.
+/// Time to write the object.
 const WRITE_S: u16 = 1;
-/// From the order until all serve under one leader, where the image is present: the members' names have to be known again first (measured: 18 to
-/// 27 s on two busy cores).
+/// Time from the write until all members serve under one leader, if the image is present. Their DNS names must resolve again first
+/// (measured: 18 to 27 s on two busy cores).
 const SERVE_S: u16 = 20;
 
-/// What a start would do.
+/// Plans a start.
 pub fn plan(s: &Situation<'_>) -> Plan {
     let guards = conditions(s);
     let mut thought = Rehearsal::of(s);
@@ -32,7 +32,7 @@ pub fn plan(s: &Situation<'_>) -> Plan {
     Plan::new(s, Intent::Start, guards, thought.end())
 }
 
-/// What stands in its way.
+/// Returns the reason why the ensemble can't be started, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
@@ -54,12 +54,13 @@ fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     guards
 }
 
-/// The template by which members served before the stop, where somebody wrote another one since: all pods would be made by that one at once.
+/// Returns the last known good revision if the template has changed since the stop. Otherwise all pods would get the unverified one at
+/// once.
 fn earlier<'a>(s: &Situation<'a>) -> Option<&'a str> {
     s.served.noted.as_deref().filter(|_| s.served.is_template_untried(&s.status.members) && s.size.is_none())
 }
 
-/// How many come back. Counted by the volumes it may be another number than before: worth a look.
+/// Checks the number of members to start. Warns if it was inferred from the volumes, because it may differ from the previous size.
 fn come_back(stopped: &Stopped) -> Guard {
     let (members, noted) = (stopped.members, stopped.noted);
     let outcome = match (members, noted) {
@@ -70,8 +71,9 @@ fn come_back(stopped: &Stopped) -> Guard {
     Guard { outcome, fact: GuardFact::ComeBack { members, noted } }
 }
 
-/// A member without its volume copies the data from the others, as long as a majority has theirs: without that, members that know nothing could
-/// outvote the one that does.
+/// Warns of members without a volume, which sync from the others.
+///
+/// Blocks unless a majority has its data, because empty members could outvote the rest.
 fn volumes_missing(s: &Situation<'_>, stopped: &Stopped) -> Option<Guard> {
     let has = |myid: &MyId| s.status.members.iter().any(|member| member.myid == *myid && member.volume.is_some());
     let places = s.status.members.iter().map(|member| member.myid).filter(|myid| u16::from(*myid) <= stopped.members);

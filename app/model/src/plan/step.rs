@@ -1,4 +1,4 @@
-//! Steps and writes: what an operation would do, one thing after the other.
+//! The steps of an operation, and their writes.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,94 +12,93 @@ use crate::{
     kubernetes::manifest::ObjectRef,
 };
 
-/// One planned step.
+/// A step with its expected effect and duration.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PlannedStep {
-    /// What it does.
     pub step: Step,
-    /// The strip while or right after it, whichever is worse.
+    /// The state of the members during or right after the step, whichever is worse.
     pub during: Strip,
-    /// Seconds it usually takes.
+    /// The typical duration.
     pub about_s: u16,
 }
 
-/// A step. Each is idempotent: look, act only if not done, wait for evidence.
+/// A step of an operation. Each is idempotent: it checks the state, acts only if needed, and waits for the result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
-    /// Look again whether the guards still pass.
+    /// Check that the guards still pass.
     CheckAgain,
-    /// Delete the pod of a member that is planned with this uid, and wait for the six conditions.
+    /// Delete the member's pod with this UID, and wait for the restart checks to pass.
     RestartMember { myid: MyId, pod: String, uid: String, leads: bool },
-    /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader has it synced.
+    /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
     StartMember { myid: MyId, pod: String },
-    /// One `reconfig` that gives the member its vote, and `also` these others theirs.
+    /// Promote this member and those in `also` to voters in one `reconfig`.
     GiveVote {
         myid: MyId,
         #[serde(default)]
         also: Vec<MyId>,
     },
-    /// One `reconfig` that takes the member's vote, and `also` those of these others; `leads`: the leader is among them.
+    /// Remove the votes of this member and those in `also` in one `reconfig`. `leads` says whether the leader is among them.
     TakeVote {
         myid: MyId,
         leads: bool,
         #[serde(default)]
         also: Vec<MyId>,
     },
-    /// Write `spec.replicas` so that the highest member's pod goes.
+    /// Write `spec.replicas` so that the highest member's pod terminates.
     StopMember { myid: MyId, pod: String },
-    /// Write the operator's number so that members join up to this one, and wait until each votes and the operator has caught up.
+    /// Raise the operator's size to include this member, and wait until each new member votes and the operator has caught up.
     GrowByOwner { object: String, myid: MyId, members: u16 },
-    /// Write the operator's number so that the highest member gives up its vote and goes, and wait until the operator has caught up.
+    /// Lower the operator's size so that the highest member gives up its vote and terminates, and wait until the operator has caught up.
     ShrinkByOwner { object: String, myid: MyId, pod: String, members: u16 },
-    /// Delete the volume of a member that is gone, so that a later one does not start with its past.
+    /// Delete the volume of a removed member, so that a later member doesn't start with its data.
     DeleteVolume { claim: String },
-    /// Remove a finalizer for which nobody answers any more, so that the deletion ends.
+    /// Remove a finalizer that no controller handles any more, so that the deletion can finish.
     RemoveFinalizer { object: ObjectRef, finalizer: String },
-    /// Delete the object that a person declares, by the uid that was planned, and wait until it and the members' pods are gone.
+    /// Delete the top-level object with the planned UID, and wait until it and the members' pods are gone.
     DeleteObject { object: ObjectRef, stateful_sets: Vec<String> },
-    /// Delete what this panel made beside the StatefulSet; the super-user's secret stays where the data stays.
+    /// Delete the other objects that Menagerie created with the StatefulSet. The super-user's Secret is retained if the data is.
     DeleteBeside { secret: bool },
     /// Write the objects of a new ensemble.
     WriteObjects { count: u16 },
     /// Wait until this many voters serve under one leader.
     AwaitServing { voters: u16 },
-    /// Write the changed settings, guarded by the version that was seen, and wait until the ConfigMap that members read has them.
+    /// Write the changed settings, conditional on the observed version, and wait until they reach the ConfigMap that members read.
     WriteSettings { object: SettingsObject },
-    /// Write the changed fields of the pod template, guarded by the version that was seen, and wait until its controller has seen them.
+    /// Write the changed pod template fields, conditional on the observed version, and wait until the controller has observed them.
     WritePodTemplate { object: PodObject },
-    /// Wait until whoever runs the ensemble has replaced every pod by one that has the new values, one at a time.
+    /// Wait until the owner has replaced every pod, one at a time, with one that has the new values.
     AwaitPods { object: PodObject },
-    /// Write that no member is wanted, with the number that it had, and wait until every pod is gone and every claim is still there.
+    /// Scale to zero and record the previous size. Wait until every pod is gone, and check that every claim remains.
     StopAll { object: String, members: u16 },
-    /// Write that so many members are wanted again.
+    /// Scale back up to this many members.
     StartAll { object: String, members: u16 },
-    /// Watch that it stays so.
+    /// Check that the ensemble stays healthy for this long.
     Watch { seconds: u16 },
-    /// Write the image, and, into a StatefulSet of our own layout, that Kubernetes replaces no pod by itself.
+    /// Write the image. On Menagerie's own StatefulSets, also set `OnDelete` so that Kubernetes replaces no pod itself.
     WriteImage { object: String, image: String },
-    /// Wait until the operator has replaced every pod by one of this version, one at a time.
+    /// Wait until the operator has replaced every pod, one at a time, with one of this version.
     AwaitRollout { object: String, version: String },
-    /// Write the image that ran before an upgrade back into the operator's object.
+    /// Restore the pre-upgrade image in the operator's object.
     PutImageBack { object: String, image: String },
-    /// Write into the status of the operator's object that no upgrade is under way, and wait until its StatefulSet names the image.
+    /// Clear the upgrade from the status of the operator's object, and wait until its StatefulSet has the image.
     ClearUpgrade { object: String, image: String },
-    /// Write the template of that revision back into a StatefulSet of our own layout, and wait until pods are made by it.
+    /// Restore this template revision in one of Menagerie's own StatefulSets, and wait until new pods would use it.
     PutTemplateBack { object: String, revision: String },
-    /// Write the settings of before back, and wait until members find them.
+    /// Restore the previous settings, and wait until members can read them.
     PutSettingsBack { object: SettingsObject, changes: Vec<SettingChange> },
-    /// Delete these pods, none of which serves, and wait until each is another one.
+    /// Delete these non-serving pods, and wait until each has been recreated.
     ReplacePods { pods: Vec<PlannedPod> },
-    /// Delete what is left of a member that is lost, and wait until the others have filled its successor.
+    /// Delete a lost member's pod and claims, and wait until its replacement has synced.
     ReplaceMember { lost: LostMember },
-    /// Tell whoever runs the ensemble to restart its members, and wait until it has begun; what was written goes again where nobody acts on it.
+    /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if nothing reacts to it.
     TriggerRestart { trigger: RestartTrigger, pods: Vec<PlannedPod> },
-    /// Wait until each of these pods is another one and all members serve again.
+    /// Wait until each of these pods has been recreated and all members serve again.
     AwaitRestart { object: String, pods: Vec<PlannedPod> },
 }
 
 impl Step {
-    /// Whose votes it changes, and whether it gives them.
+    /// Returns whether the step grants (`true`) or removes votes, and the affected members.
     pub fn votes(&self) -> Option<(bool, Vec<MyId>)> {
         let all = |myid: MyId, also: &[MyId]| [&[myid], also].concat();
         match self {
@@ -110,25 +109,22 @@ impl Step {
     }
 }
 
-/// Something that will be written.
+/// A planned write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Write {
     /// Kind, namespace and name, or `reconfig`.
     pub object: String,
-    /// The step that writes it, from 0.
+    /// The zero-based index of the step that performs it.
     pub step: u16,
-    /// Lines of the change.
     pub lines: Vec<DiffLine>,
 }
 
-/// A line of a change.
+/// A line of a diff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DiffLine {
-    /// Unchanged, for the eye.
+    /// Unchanged context.
     Same(String),
-    /// New.
     Added(String),
-    /// Gone.
     Removed(String),
 }

@@ -1,5 +1,6 @@
-//! The plan of a stop: no member is wanted any more, and every volume stays, so that a start brings the same voters with the same data back. A
-//! broken ensemble can be stopped, so nothing here asks whether its members serve.
+//! Plans a stop, which scales to zero and retains every volume, so that a start restores the same voters and data.
+//!
+//! A broken ensemble can be stopped, so member health isn't checked.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, Plan, Situation, Step,
@@ -16,10 +17,10 @@ use crate::{
     },
 };
 
-/// From the order until the last pod is gone (a server ends within half a second; Kubernetes ends all of them at once).
+/// Time from the write until the last pod is gone. Kubernetes stops all pods at once, and a server exits within half a second.
 const GONE_S: u16 = 15;
 
-/// What a stop would do.
+/// Plans a stop.
 pub fn plan(s: &Situation<'_>) -> Plan {
     let mut guards = conditions(s);
     let mut thought = Rehearsal::of(s);
@@ -34,13 +35,15 @@ pub fn plan(s: &Situation<'_>) -> Plan {
     Plan::new(s, Intent::Stop, guards, thought.end())
 }
 
-/// What stands in the way of any stop.
+/// Returns the reason why the ensemble can't be stopped, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
 
-/// Whether there is an order for a stop that keeps the data: our own layout, whose members find their list on their volumes, and Stackable's
-/// `clusterOperation`. pravega's number ends at one, and what others made has its own ways.
+/// Returns whether the ensemble can be stopped without losing data.
+///
+/// Menagerie's own StatefulSets keep the server list on their volumes, and Stackable has `clusterOperation`. The pravega operator can't
+/// scale below one, and the behaviour of third-party StatefulSets varies.
 pub(super) fn is_ours_to_stop(s: &Situation<'_>) -> bool {
     match s.status.driver {
         DriverKind::StatefulSet => s.status.layout == Layout::Menagerie,
@@ -49,25 +52,25 @@ pub(super) fn is_ours_to_stop(s: &Situation<'_>) -> bool {
     }
 }
 
-/// The guard of stop and start alike.
+/// Blocks a stop or a start that the driver doesn't support.
 pub(super) fn has_an_order(s: &Situation<'_>) -> Option<Guard> {
     let elsewhere = !is_ours_to_stop(s) && !s.is_foreign();
     elsewhere.then(|| Guard::blocks(GuardFact::StopElsewhere { driver: s.status.driver }))
 }
 
-/// The object that is told, for people.
+/// Returns the object to write, as `Kind name`.
 pub(super) fn object(s: &Situation<'_>) -> String {
     s.size.map_or_else(|| format!("StatefulSet {}", s.stateful_set), |size| size.object.clone())
 }
 
-/// The same with its namespace.
+/// Returns the object to write, as `Kind namespace/name`.
 pub(super) fn in_namespace(s: &Situation<'_>) -> String {
     let object = object(s);
     let (kind, name) = object.split_once(' ').unwrap_or((object.as_str(), ""));
     format!("{kind} {}/{name}", s.status.name.namespace)
 }
 
-/// What is written, of either order. The number that an operator's object declares stays as it is.
+/// Returns the diff for a stop or a start. The size declared in an operator's object doesn't change.
 pub(super) fn lines(s: &Situation<'_>, stop: bool, members: u16) -> Vec<DiffLine> {
     let same = |text: &str| DiffLine::Same(text.to_owned());
     let (from, to) = if stop { (s.status.replicas, 0) } else { (0, members) };
@@ -81,8 +84,9 @@ pub(super) fn lines(s: &Situation<'_>, stop: bool, members: u16) -> Vec<DiffLine
     [same("metadata:"), same("  annotations:"), note, same("spec:")].into_iter().chain(number).collect()
 }
 
-/// How many a start brings back. Whoever wrote a smaller number beside the panel took no votes away: the voters above it come back as well, up to the
-/// first whose volume is gone.
+/// Returns the number of members that a later start restores.
+///
+/// Scaling down outside Menagerie removes no votes, so the voters beyond the replicas are included, up to the first whose volume is gone.
 fn who_comes_back(s: &Situation<'_>) -> u16 {
     let wanted = s.status.replicas;
     if s.size.is_some() {
@@ -113,7 +117,7 @@ fn volumes_go(s: &Situation<'_>) -> Option<Guard> {
     s.volumes_go_with_members.map(|object| Guard::blocks(GuardFact::VolumesGoWithMembers { object: object.to_owned() }))
 }
 
-/// All come back at once: one that was about to join or to leave would do so with a list of its own.
+/// Blocks if a member has no vote. All members start at once, and one that was joining or leaving would have a different server list.
 fn without_a_vote(s: &Situation<'_>) -> Option<Guard> {
     let members: Vec<MyId> = s.status.members.iter().filter(|member| !member.votes()).map(|member| member.myid).collect();
     (!members.is_empty()).then(|| Guard::blocks(GuardFact::MembersWithoutVote { members }))

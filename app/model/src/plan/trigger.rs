@@ -1,4 +1,4 @@
-//! Who restarts the members of an ensemble, and how whoever runs it is told to do so by its own means. Where that would do nothing, it says why.
+//! Triggers that make an owner restart its ensemble, and the reasons why a trigger may have no effect.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,24 +8,24 @@ use crate::ensemble::{
     member::Member,
 };
 
-/// Who takes the members away at a restart, one after the other.
+/// The party that performs a rolling restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RestartBy {
-    /// This panel, the leader last.
+    /// Menagerie deletes the pods itself, the leader last.
     #[default]
     Panel,
-    /// Whoever runs the ensemble, by its own trigger.
+    /// The owner, through its own restart trigger.
     Owner,
-    /// The same where it also has another way: by an annotation of the pods that it is told to make.
+    /// The owner, through a changed pod annotation, if it supports this alternative.
     Annotation,
 }
 
 impl RestartBy {
-    /// All of them, the safest first.
+    /// All variants, the safest first.
     pub const ALL: [RestartBy; 3] = [RestartBy::Panel, RestartBy::Owner, RestartBy::Annotation];
 
-    /// The word in addresses.
+    /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             RestartBy::Panel => "panel",
@@ -34,28 +34,28 @@ impl RestartBy {
         }
     }
 
-    /// The one with that word; whoever names none wants the panel.
+    /// Parses a key. An empty key selects the default.
     pub fn from_key(key: &str) -> Option<Self> {
         if key.is_empty() { Some(RestartBy::Panel) } else { Self::ALL.into_iter().find(|by| by.key() == key) }
     }
 }
 
-/// What is written so that whoever runs the ensemble restarts its members.
+/// A write that makes the owner restart its members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RestartTrigger {
-    /// `spec.triggerRollingRestart` of pravega's `ZookeeperCluster`, which its operator takes away again at once.
+    /// `spec.triggerRollingRestart` of pravega's `ZookeeperCluster`, which the operator clears immediately.
     Flag { cluster: String },
-    /// A `MiddlewareAction` of OpenSaola: it marks the `ZookeeperCluster` beneath, and an operator that knows the mark acts on it.
+    /// An OpenSaola `MiddlewareAction`. It marks the underlying `ZookeeperCluster`, which only works if the operator knows the mark.
     Action { middleware: String, cluster: String },
-    /// An annotation of the pods among the parameters of a `Middleware`.
+    /// A pod annotation in the parameters of a `Middleware`.
     Parameter { middleware: String },
-    /// An annotation of the pods in the template of a StatefulSet.
+    /// A pod annotation in the template of a StatefulSet.
     Template { stateful_set: String },
 }
 
 impl RestartTrigger {
-    /// The object that is told, for people.
+    /// Returns the target object, as `Kind name`.
     pub fn object(&self) -> String {
         match self {
             RestartTrigger::Flag { cluster } => format!("ZookeeperCluster {cluster}"),
@@ -64,7 +64,7 @@ impl RestartTrigger {
         }
     }
 
-    /// Whether the member is one of those that it restarts.
+    /// Returns whether the trigger restarts this member.
     pub(super) fn takes(&self, member: &Member) -> bool {
         match self {
             RestartTrigger::Template { stateful_set } => member.pod.rsplit_once('-').is_some_and(|(set, _)| set == stateful_set),
@@ -73,30 +73,30 @@ impl RestartTrigger {
     }
 }
 
-/// A pod that is to be replaced, as it was planned.
+/// A pod to replace, as it was at planning time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedPod {
     pub pod: String,
     pub uid: String,
 }
 
-/// Why telling whoever runs the ensemble would do nothing.
+/// The reason why the owner can't be made to restart the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NoTrigger {
-    /// It has no such way.
+    /// The owner has no such trigger.
     NotHere,
-    /// No StatefulSet is there to make pods anew.
+    /// There is no StatefulSet to recreate the pods.
     NoStatefulSet,
-    /// No `ZookeeperCluster` stands below the `Middleware`.
+    /// The `Middleware` has no `ZookeeperCluster`.
     NoCluster,
-    /// Its name is not one that may be handed on: OpenSaola gives it to a shell.
+    /// The name is unsafe, because OpenSaola passes it to a shell.
     Name { name: String },
-    /// Kubernetes would not replace the pods one after the other.
+    /// Kubernetes wouldn't replace the pods one at a time.
     Held(RolloutHold),
 }
 
-/// What has to be written; one thing for each StatefulSet where Kubernetes itself is told.
+/// Returns the triggers to write. If Kubernetes itself performs the restart, there is one for each StatefulSet.
 pub(super) fn triggers(s: &Situation<'_>, by: RestartBy) -> Result<Vec<RestartTrigger>, NoTrigger> {
     if s.is_foreign() {
         return Err(NoTrigger::NotHere);
@@ -115,7 +115,7 @@ pub(super) fn triggers(s: &Situation<'_>, by: RestartBy) -> Result<Vec<RestartTr
         (RestartBy::Annotation, DriverKind::OpenSaola) => RestartTrigger::Parameter { middleware: top },
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => {
             if s.status.driver == DriverKind::StatefulSet && sets.len() > 1 {
-                // Each StatefulSet would take a member away at the same time.
+                // Each StatefulSet would stop a member at the same time.
                 return Err(NoTrigger::Held(RolloutHold::Several { at_once: sets.len().to_string() }));
             }
             let template = |layer: &&Layer| RestartTrigger::Template { stateful_set: layer.name.clone() };
@@ -134,7 +134,7 @@ fn layers<'a>(s: &Situation<'a>, kind: &'a str) -> impl Iterator<Item = &'a Laye
     s.status.chain.iter().filter(move |layer| layer.kind == kind)
 }
 
-/// Letters, digits, dashes and dots, as Kubernetes allows in names: nothing that a shell reads as anything but a name.
+/// Returns whether `name` has only the letters, digits, dashes and dots of a Kubernetes name, none of which is special to a shell.
 pub fn is_plain(name: &str) -> bool {
     let inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     let ends = name.bytes().next().is_some_and(inner) && name.bytes().last().is_some_and(inner);

@@ -1,5 +1,7 @@
-//! The plan of a change of ZooKeeper's version. In our own layout the image is written and the panel replaces the pods itself, the leader last;
-//! where pravega's operator runs the ensemble, its tag is written and it replaces them. Other ensembles' images are not ours to guess.
+//! Plans a change of the ZooKeeper version.
+//!
+//! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For the pravega operator it writes the tag,
+//! and the operator replaces them. Other ensembles aren't supported, because their images can't be guessed.
 
 mod choice;
 mod route;
@@ -25,18 +27,17 @@ use crate::{
     },
 };
 
-/// What is asked for.
+/// The requested version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
-    /// ZooKeeper's version.
     pub version: String,
-    /// Its image for whoever runs the ensemble; `None` where the configuration offers none.
+    /// The image for the ensemble's driver, or `None` if the configuration offers none.
     pub image: Option<String>,
-    /// Whether a pod of the cluster runs the image, so that some node has it.
+    /// Whether a pod in the cluster runs the image, which means that some node has it.
     pub image_seen: bool,
 }
 
-/// What a change to this version would do.
+/// Plans a change to the target version.
 pub fn plan(s: &Situation<'_>, target: &Target) -> Plan {
     let version = target.version.clone();
     let mut guards = conditions(s);
@@ -61,13 +62,14 @@ pub fn plan(s: &Situation<'_>, target: &Target) -> Plan {
     Plan::new(s, Intent::Upgrade { version, image }, guards, thought.end())
 }
 
-/// What stands in the way of any change of version.
+/// Returns the reason why the version can't be changed, if there is one.
 pub fn obstacle(s: &Situation<'_>) -> Option<GuardFact> {
     Guard::obstacle(conditions(s))
 }
 
-/// The guards that do not depend on the target. Only the one that an earlier change keeps from serving is spared: any other member that does not serve
-/// now will not read its data better in a new version.
+/// Returns the guards that don't depend on the target.
+///
+/// Only a voter broken by an earlier change is tolerated. A new version won't help any other non-serving member read its data.
 fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     let spared = way_back::spared(s);
     let mut guards = way_back::common(s, &spared);
@@ -85,7 +87,7 @@ fn is_ours_to_change(s: &Situation<'_>) -> bool {
     s.status.driver == DriverKind::Pravega || s.status.driver == DriverKind::StatefulSet && s.status.layout == Layout::Menagerie
 }
 
-/// The operator goes by number, whoever leads: each member that it takes away may be the leader of then.
+/// Warns of the write outage in an operator's rollout. It goes by ordinal, so each member may be the leader when its turn comes.
 pub(super) fn operator_pause(s: &Situation<'_>) -> Option<Guard> {
     match s.voters().count() as u16 {
         1 | 2 => writes_pause(s),
@@ -93,7 +95,9 @@ pub(super) fn operator_pause(s: &Situation<'_>) -> Option<Guard> {
     }
 }
 
-/// The newest version that any member has answered: it may have written its data by it, whoever leads. An image by which nobody has served tells none.
+/// Returns the newest version that any member has reported, because that member may have written data with it.
+///
+/// Falls back to the image's version, unless the template is unverified.
 pub fn from(status: &EnsembleStatus, served: &Served) -> Option<String> {
     let answered = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
     let by_image = || status.version.clone().filter(|_| !served.is_template_untried(&status.members));

@@ -1,5 +1,7 @@
-//! Every state that a small ensemble can get into while this panel acts on it, whoever runs it makes its pods, and things break that it survives by itself.
-//! The real plans and guards decide what may be done; nothing but the world around them is thought up here. What `tests` say of it holds in all of them.
+//! A model checker for plans.
+//!
+//! It explores every state that a small ensemble can reach while Menagerie acts on it, its owner manages its pods, and survivable faults
+//! occur. The real plans and guards make the decisions; only their environment is modelled. `tests` asserts the invariants in every state.
 
 mod act;
 mod deed;

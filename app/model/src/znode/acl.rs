@@ -1,4 +1,4 @@
-//! An entry of an ACL, written as ZooKeeper's own client writes it: `digest:ann:hash:cdrwa`.
+//! ACL entries in the notation of zkCli: `digest:ann:hash:cdrwa`.
 
 use std::{fmt, str::FromStr};
 
@@ -9,31 +9,26 @@ use serde::{Deserialize, Serialize};
 pub struct Acl {
     /// world, auth, digest, ip, sasl or x509.
     pub scheme: String,
-    /// Whom. Digests are masked wherever a person reads them.
+    /// The identity. Digests are masked before they are shown to users.
     pub id: String,
-    /// READ.
     pub read: bool,
-    /// WRITE.
     pub write: bool,
-    /// CREATE.
     pub create: bool,
-    /// DELETE.
     pub delete: bool,
-    /// ADMIN.
     pub admin: bool,
 }
 
-/// A text that is no entry.
+/// A malformed ACL entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AclFault;
 
-/// What stands in place of a digest.
+/// The placeholder for a masked digest.
 const MASK: &str = ":x";
 /// Sizes of SHA-1, the default, and of the stronger hashes that `DigestAuthenticationProvider.digestAlg` can name.
 const HASH_BYTES: [usize; 5] = [20, 28, 32, 48, 64];
 
 impl Acl {
-    /// The same without its secret: a digest is as good as a password to whoever can try many. Servers do so for readers without ADMIN.
+    /// Masks the digest, from which the password could be brute-forced. ZooKeeper does the same for readers without ADMIN.
     #[must_use]
     pub fn masked(mut self) -> Self {
         if self.scheme == "digest"
@@ -44,12 +39,11 @@ impl Acl {
         self
     }
 
-    /// Whether its secret is hidden.
     pub fn is_masked(&self) -> bool {
         self.scheme == "digest" && self.id.find(':').is_some_and(|colon| &self.id[colon..] == MASK)
     }
 
-    /// Whether this digest entry holds something other than a hash, usually a password. No client can ever match it.
+    /// Returns whether this digest entry holds something other than a hash, usually a password. No client can ever match it.
     pub fn has_invalid_digest(&self) -> bool {
         let is_hash = |text: &str| {
             let digits = text.trim_end_matches('=');

@@ -1,4 +1,4 @@
-//! Changes of znodes: what can be done to one, what is typed for it, and what stands in its way.
+//! Znode changes: the actions, their forms and their blockers.
 
 mod acl_text;
 mod conflict;
@@ -23,91 +23,74 @@ use crate::{
     znode::{Acl, ZnodePath},
 };
 
-/// The most data that Menagerie shows or writes as one znode. The ensemble's `jute.maxbuffer` is usually lower.
+/// The maximum data size that Menagerie shows or writes for one znode. The ensemble's `jute.maxbuffer` is usually lower.
 pub const MOST_BYTES: usize = 8 << 20;
 
-/// The most znodes that one change deletes, or gives an ACL.
+/// The maximum number of znodes in one deletion or ACL change.
 pub const MAX_ZNODES: u32 = 100_000;
 
-/// A change that is asked for. Where it is about everything below a znode, it names how many znodes were seen there.
+/// A requested change. A recursive one carries the number of znodes that the user saw in the subtree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ZnodeChange {
-    /// A new znode.
+    /// Creates a znode.
     Create {
-        /// Where; a sequential one gets its number behind it.
+        /// ZooKeeper appends the counter for a sequential znode.
         path: ZnodePath,
-        /// Its data; `None` for null.
+        /// `None` for null data.
         data: Option<Vec<u8>>,
-        /// That of its parent where there is none.
+        /// `None` copies the parent's ACL.
         acl: Option<Vec<Acl>>,
-        /// How it lives.
         mode: ZnodeMode,
-        /// It is deleted once it has had no child and no change for so long; only for persistent ones.
+        /// The znode is deleted after this long without children or changes. Only for persistent znodes.
         ttl_s: Option<u32>,
     },
-    /// Other data.
+    /// Replaces the data.
     Write {
-        /// Of which znode.
         path: ZnodePath,
         /// The new data; `None` for null.
         data: Option<Vec<u8>>,
         /// The version that was read.
         version: i32,
     },
-    /// Another ACL.
+    /// Replaces the ACL.
     Acl {
-        /// Of which znode.
         path: ZnodePath,
-        /// The new ACL.
         acl: Vec<Acl>,
         /// The version of the ACL that was read.
         version: i32,
-        /// With everything below it.
+        /// The expected number of znodes, if the change is recursive.
         below: Option<u64>,
     },
-    /// Another quota.
+    /// Sets or removes a quota.
     Quota {
-        /// Of which znode.
         path: ZnodePath,
-        /// The new limits; without any there is no quota any more.
+        /// The new limits. Empty removes the quota.
         limits: QuotaLimits,
-        /// The version of the limits that were read, -1 where there were none.
+        /// The version of the limits that were read, or -1 if there were none.
         version: Option<i32>,
     },
-    /// A copy.
-    Copy {
-        /// Of which znode.
-        path: ZnodePath,
-        /// Where it goes.
-        to: ZnodePath,
-    },
-    /// Another path.
-    Move {
-        /// For which znode.
-        path: ZnodePath,
-        /// The new one.
-        to: ZnodePath,
-    },
-    /// No such znode any more.
+    /// Copies a subtree.
+    Copy { path: ZnodePath, to: ZnodePath },
+    /// Moves a subtree.
+    Move { path: ZnodePath, to: ZnodePath },
+    /// Deletes a znode or a subtree.
     Delete {
-        /// Which.
         path: ZnodePath,
         /// The version that was read.
         version: Option<i32>,
-        /// With everything below it.
+        /// The expected number of znodes, if the deletion is recursive.
         below: Option<u64>,
     },
-    /// Fewer children.
+    /// Deletes a batch of children.
     Clear {
-        /// Their parent.
+        /// The parent.
         path: ZnodePath,
-        /// The most that are deleted, in order of name.
+        /// The maximum number of children to delete, in order of name.
         limit: u32,
     },
 }
 
 impl ZnodeChange {
-    /// What is done.
     pub const fn deed(&self) -> ZnodeDeed {
         match self {
             ZnodeChange::Create { .. } => ZnodeDeed::Create,
@@ -121,7 +104,7 @@ impl ZnodeChange {
         }
     }
 
-    /// The znode that it begins with.
+    /// Returns the znode that the change applies to, which is the source for a copy or a move.
     pub const fn path(&self) -> &ZnodePath {
         match self {
             ZnodeChange::Create { path, .. }
@@ -135,7 +118,7 @@ impl ZnodeChange {
         }
     }
 
-    /// What must be allowed, and where.
+    /// Returns each verb that the user needs, with the path on which it is needed.
     pub fn needs(&self) -> Vec<(Verb, &ZnodePath)> {
         let target = match self {
             ZnodeChange::Copy { to, .. } | ZnodeChange::Move { to, .. } => Some((Verb::ZnodeWrite, to)),

@@ -1,57 +1,55 @@
-//! Two trees beside each other, piece by piece.
+//! A paginated comparison of two subtrees.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 
-/// What the address asks for.
+/// The query parameters of the comparison page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CompareQuery {
-    /// The tree here; empty for the root.
+    /// The subtree in this ensemble. Empty for the root.
     pub path: String,
     /// The other ensemble as `cluster/namespace/name`; empty for the same.
     pub with: String,
-    /// The tree there; empty for the same path.
+    /// The subtree in the other ensemble. Empty for the same path.
     pub other: String,
-    /// Where to go on, below both.
+    /// The path after which to continue, relative to both subtrees.
     pub after: String,
 }
 
-/// A piece of a comparison.
+/// One page of a comparison.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ComparePage {
-    /// This ensemble.
     pub ensemble: EnsembleName,
-    /// The tree here.
+    /// The subtree in this ensemble.
     pub path: ZnodePath,
     /// The other ensemble.
     pub with: EnsembleName,
-    /// The tree there.
+    /// The subtree in the other ensemble.
     pub other: ZnodePath,
     /// Ensembles to compare with.
     pub choices: Vec<String>,
-    /// What differs, in the order of the tree.
+    /// The differences, in tree order.
     pub rows: Vec<Difference>,
-    /// Znodes that were compared.
+    /// The number of znodes compared.
     pub read: u64,
-    /// Branches that an ACL hides in one tree or both: nothing is said of them.
+    /// The number of branches skipped because an ACL hides them on either side.
     pub denied: u64,
-    /// Whether whoever looks may write there.
+    /// Whether the viewer may write to the other subtree.
     pub can_carry: bool,
-    /// Where the next piece goes on; nothing at the end.
+    /// The cursor for the next page, or `None` at the end.
     pub next: Option<String>,
-    /// When.
     pub read_at: Timestamp,
 }
 
-/// A znode that is not the same in both trees.
+/// A znode that differs between the two subtrees.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
-    /// Its path below both trees; empty for those themselves.
+    /// Empty for the roots of the subtrees.
     pub below: String,
-    /// Bytes here; nothing where it is missing.
+    /// The data size in this subtree, or `None` if the znode is missing.
     pub here: Option<u64>,
-    /// Bytes there; nothing where it is missing.
+    /// The data size in the other subtree, or `None` if the znode is missing.
     pub there: Option<u64>,
 }

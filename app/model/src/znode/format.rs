@@ -1,16 +1,16 @@
 use serde::{Deserialize, Serialize};
 
-/// What a program wrote as data, where its bytes tell.
+/// An application's data format, detected from the bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DataFormat {
-    /// A message of HBase.
+    /// An HBase message.
     Hbase,
-    /// Who is active, by Hadoop's elector.
+    /// The active node, as recorded by Hadoop's elector.
     Hadoop,
     /// Metadata of a ledger.
     Bookkeeper,
-    /// Ledgers of a topic, or a subscription's place in them.
+    /// A topic's ledgers, or a subscription's position in them.
     Pulsar,
     /// A broker, the controller, a topic's replicas or a partition's state.
     Kafka,
@@ -24,21 +24,21 @@ pub enum DataFormat {
     Curator,
     /// A leader's address and session.
     Flink,
-    /// A process that announces itself.
+    /// A process announcement.
     Druid,
-    /// A `ZNRecord`, as Pinot and others keep them.
+    /// A `ZNRecord`, as used by Pinot and others.
     Helix,
     /// An XML document.
     Xml,
     /// Java properties.
     Properties,
-    /// A stream of `ObjectOutputStream`.
+    /// An `ObjectOutputStream` stream.
     Java,
     /// Protocol Buffers of an unknown schema.
     Protobuf,
-    /// A URL that was percent-encoded.
+    /// A percent-encoded URL.
     Url,
-    /// The same, as the znode's name.
+    /// A percent-encoded URL in the znode's name.
     UrlName,
     /// Milliseconds since 1970.
     Time,

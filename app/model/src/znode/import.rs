@@ -1,4 +1,4 @@
-//! Znodes from a file: what an import would do, before it does it.
+//! The preview of importing znodes from a file.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,42 +7,41 @@ use crate::{
     znode::{ZnodePath, compare::Difference},
 };
 
-/// The page.
+/// The data of the import page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportPage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// Bytes that a file may have.
+    /// The maximum file size.
     pub most: u64,
-    /// What was found in one.
+    /// Set once a file has been uploaded.
     pub found: Option<ImportFound>,
 }
 
-/// A file that was read, and compared with what there is.
+/// A parsed file, compared with the existing znodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportFound {
-    /// Its lines, which go on with the form.
+    /// The file's lines, which the form submits again.
     pub lines: String,
-    /// Where its first znode goes; empty for the path that it has.
+    /// The destination of the first znode. Empty keeps its path.
     pub to: String,
-    /// The entries that replace hidden digests, as they were typed.
+    /// The ACL entries that replace masked digests, as entered.
     pub acl: String,
-    /// Whether znodes that hold something else are replaced.
+    /// Whether to overwrite znodes with different data.
     pub replace: bool,
-    /// Znodes that are missing.
+    /// The number of znodes to create.
     pub created: u64,
-    /// Those that get other data.
+    /// The number of znodes to overwrite.
     pub replaced: u64,
-    /// Those that are so already.
+    /// The number of znodes that already match.
     pub same: u64,
-    /// Those that hold something else and stay as they are.
+    /// The number of znodes that differ and are left unchanged.
     pub conflicts: u64,
     /// Parents whose sequence counters are too large to be carried over.
     pub counters_behind: Vec<ZnodePath>,
     /// The first paths of the file that were left out.
     pub skipped: Vec<String>,
-    /// The first differences between the file and what there is.
+    /// The first differences between the file and the existing znodes.
     pub rows: Vec<Difference>,
-    /// Whether they are all.
+    /// Whether `rows` has all differences.
     pub is_all: bool,
 }

@@ -1,4 +1,4 @@
-//! Znodes of an ensemble.
+//! The data of the pages for browsing and changing znodes.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,117 +11,104 @@ use crate::{
     },
 };
 
-/// All that the znode page shows: the tree opened along the path, and the selected znode.
+/// The data of the znode page: the tree expanded along the path, and the selected znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
     /// The selected znode.
     pub path: ZnodePath,
-    /// A page of children for each znode from the root to the selected one: for the selected one the page asked for, for those above it the
-    /// page with the child that the path goes through.
+    /// A page of children for each znode from the root to the selected one. The selected znode has the requested page, and each ancestor
+    /// has the page that contains the next path segment.
     pub levels: Vec<ChildrenPage>,
-    /// Its stat.
     pub stat: Stat,
-    /// Its data; `None` where READ is missing.
+    /// `None` without the READ permission.
     pub data: Option<DataView>,
-    /// Its ACL; `None` where neither READ nor ADMIN is given.
+    /// `None` without the READ or ADMIN permission.
     pub acl: Option<Vec<Acl>>,
-    /// Whether members are known to check no ACL: then this one keeps nobody out.
+    /// Whether the members are known to skip ACL checks, so that the ACL has no effect.
     #[serde(default)]
     pub acl_skipped: bool,
-    /// What the roles let whoever looks do to it.
+    /// The actions that the viewer's roles allow.
     pub deeds: Vec<ZnodeDeed>,
-    /// The newest changes that were made from here, at and below it; nothing where the database does not answer.
+    /// The latest changes made through Menagerie in this subtree. `None` if the database is unavailable.
     pub changes: Option<Vec<ZnodeChanged>>,
-    /// Who holds it, where it is ephemeral.
     pub held: Held,
-    /// The quota that counts for it: its own, or that of a znode above.
+    /// The quota that applies, which may be set on an ancestor.
     #[serde(default)]
     pub quota: Option<Quota>,
-    /// Who queues up below it, where it is a lock or an election.
+    /// The waiting clients, if the znode is a lock or an election.
     pub queue: Option<Queue>,
-    /// The bookmarks of whoever looks; nothing where the database does not answer.
+    /// The viewer's bookmarks. `None` if the database is unavailable.
     pub bookmarks: Option<Vec<ZnodePath>>,
     /// The member through which this was read.
     pub member: Option<String>,
-    /// The names by which the ensemble knew Menagerie then.
+    /// The identities with which Menagerie was authenticated for this read.
     pub known_as: Vec<String>,
-    /// When it was read.
     pub read_at: Timestamp,
 }
 
-/// Who holds an ephemeral znode.
+/// The owner of an ephemeral znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Held {
-    /// The members do not tell, or it lasts.
+    /// The members don't report the owner, or the znode isn't ephemeral.
     Unknown,
-    /// Nobody is connected with its session.
+    /// No client is connected with the owning session.
     ByNobody,
-    /// A client, with so many ephemeral znodes in all its sessions.
+    /// A client, and the number of ephemeral znodes across all its sessions.
     By { client: Box<ClientSession>, znodes: u64 },
 }
 
-/// What clients queue up for.
+/// The recipe for which clients queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueueKind {
-    /// To hold a lock.
     Lock,
-    /// To lead.
     Election,
 }
 
-/// Clients that queue up below a znode.
+/// The clients queued below a znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Queue {
-    /// What for.
     pub kind: QueueKind,
-    /// The first of them; the very first has what all want.
+    /// The head of the queue. The first entry holds the lock or is the leader.
     pub places: Vec<QueuePlace>,
-    /// All of them.
+    /// The length of the whole queue.
     pub total: u64,
 }
 
-/// A place in a queue.
+/// One client's entry in a queue.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct QueuePlace {
-    /// The ephemeral znode that stands for it.
+    /// The ephemeral znode that represents the entry.
     pub path: ZnodePath,
-    /// Since when.
     pub since: Timestamp,
-    /// The session that holds the place.
+    /// The owning session.
     pub session: String,
-    /// Its client, where a member tells of it.
+    /// The session's client, if a member reports it.
     pub client: Option<ClientSession>,
 }
 
-/// What the page that changes a znode shows.
+/// The data of the page for changing a znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeChangePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// What is to be done.
     pub deed: ZnodeDeed,
-    /// To which znode.
     pub path: ZnodePath,
-    /// Its stat.
     pub stat: Stat,
-    /// The form, filled with what was typed, or with what there is.
+    /// The form, filled with the user's input or the current values.
     pub form: ZnodeForm,
-    /// What stands at and below it, where that is changed, too.
+    /// Set if the change also affects descendants.
     pub below: Option<Below>,
-    /// Who keeps it, where its name must be typed.
+    /// The znode's owner, in which case the user must type its name to confirm.
     pub kept_by: Option<Keeper>,
-    /// Why the change could not be undone; `None` if it could.
+    /// The reason why the change couldn't be undone, if any.
     pub no_undo: Option<NoUndo>,
     /// Parents whose sequence counters are too large to be carried over.
     pub counters_behind: Vec<ZnodePath>,
-    /// Whether the ACL that was typed may lock Menagerie out.
+    /// Whether the entered ACL may lock Menagerie out.
     pub locks_out: bool,
-    /// What somebody else wrote in the meantime.
+    /// A concurrent write, if there was one.
     pub conflict: Option<Conflict>,
-    /// When this was read.
     pub read_at: Timestamp,
 }

@@ -1,4 +1,4 @@
-//! The path in what somebody pasted: from a connect string, a command line, a log, or a link to one of these pages.
+//! Extracts a znode path from pasted text: a connect string, a command line, a log line or a link to a znode page.
 
 use percent_encoding::percent_decode_str;
 
@@ -6,7 +6,7 @@ use super::ZnodePath;
 
 const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
 
-/// The path that is meant; nothing where the text names none. One that ZooKeeper takes as it stands is never changed.
+/// Returns the path that `text` contains, if any. Text that is already a valid path is never changed.
 pub fn pasted(text: &str) -> Option<ZnodePath> {
     let path = |text: &str| ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok();
     let bare = text.trim().trim_matches(QUOTES);

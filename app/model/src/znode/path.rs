@@ -13,7 +13,7 @@ pub const MAX_PATH_DEPTH: usize = 256;
 #[serde(try_from = "String", into = "String")]
 pub struct ZnodePath(String);
 
-/// Why a path is refused, following `PathUtils.validatePath`.
+/// The reason why a path is invalid, following `PathUtils.validatePath`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PathFault {
     /// Does not start with `/`.
@@ -35,12 +35,11 @@ impl fmt::Display for PathFault {
 }
 
 impl ZnodePath {
-    /// The root.
     pub fn root() -> Self {
         Self("/".into())
     }
 
-    /// Checks a path from a request: also its size, and the characters that Java's surrogate range and private use area exclude.
+    /// Parses a path from a request. Also limits its size, and rejects characters in Java's surrogate range and private use area.
     pub fn parse_input(text: &str) -> Result<Self, PathFault> {
         if text.len() > MAX_PATH_BYTES || text.matches('/').count() > MAX_PATH_DEPTH {
             return Err(PathFault::TooLong);
@@ -72,33 +71,31 @@ impl ZnodePath {
         Ok(Self(text.into()))
     }
 
-    /// The path as text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// The path of a child.
     pub fn child(&self, name: &str) -> Self {
         Self(if self.0 == "/" { format!("/{name}") } else { format!("{}/{name}", self.0) })
     }
 
-    /// The path that an address asks for: the root where it names none.
+    /// Returns a URL's path parameter, or the root if it is empty.
     pub const fn asked(path: &str) -> &str {
         if path.is_empty() { "/" } else { path }
     }
 
-    /// The parent; nothing for the root.
+    /// Returns the parent, or `None` for the root.
     pub fn parent(&self) -> Option<Self> {
         let (parent, name) = self.0.rsplit_once('/')?;
         (!name.is_empty()).then(|| Self(if parent.is_empty() { "/" } else { parent }.into()))
     }
 
-    /// Whether the other is this znode or stands below it.
+    /// Returns whether `other` is this znode or one of its descendants.
     pub fn holds(&self, other: &Self) -> bool {
         self.0 == "/" || other.0.strip_prefix(&self.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
-    /// Its path once the znode `from` stands at `to`; nothing where that does not hold it.
+    /// Returns this path after moving `from` to `to`, or `None` if it is outside `from`.
     pub fn moved(&self, from: &Self, to: &Self) -> Option<Self> {
         let bare = |path: &Self| path.0.trim_end_matches('/').len();
         let below = from.holds(self).then(|| &self.0[bare(from)..self.0.len().max(bare(from))])?;
@@ -106,17 +103,17 @@ impl ZnodePath {
         Some(Self(if path.is_empty() { "/".into() } else { path }))
     }
 
-    /// How many parts it has; none for the root.
+    /// Returns the number of segments, which is zero for the root.
     pub fn depth(&self) -> usize {
         if self.0 == "/" { 0 } else { self.0.matches('/').count() }
     }
 
-    /// The last part; empty for the root.
+    /// Returns the last segment, which is empty for the root.
     pub fn name(&self) -> &str {
         self.0.rsplit('/').next().unwrap_or_default()
     }
 
-    /// Every path from the root to this one, both included.
+    /// Returns every path from the root to this one, inclusive.
     pub fn ancestry(&self) -> Vec<ZnodePath> {
         let mut all = vec![Self::root()];
         all.extend(self.0.match_indices('/').skip(1).map(|(i, _)| Self(self.0[..i].into())));
@@ -144,7 +141,7 @@ pub fn visible(text: &str) -> String {
                 let is_between_words = neighbours.iter().all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
                 shown.push(if is_between_words { ' ' } else { '␣' });
             }
-            // A name may spell out a code.
+            // Escape a literal `\u{`, so that it can't be mistaken for an escape.
             '\\' if text[index..].starts_with(r"\u{") => shown.extend(c.escape_unicode()),
             _ if c == '␣' || is_invisible(c) => shown.extend(c.escape_unicode()),
             _ => shown.push(c),

@@ -1,63 +1,59 @@
-//! A search below a znode, piece by piece: each says where the next one goes on, so that it ends when nobody asks any more.
+//! A paginated search of a subtree. Each page has the cursor for the next, so the search stops when the client stops requesting pages.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{EnsembleName, Timestamp, znode::ZnodePath};
 
-/// What the address asks for.
+/// The query parameters of the search page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct FindQuery {
-    /// Below which znode; empty for the root.
+    /// The subtree to search. Empty for the root.
     pub path: String,
-    /// What names or data contain, in capitals or not.
+    /// The text to find in names or data, ignoring case.
     pub text: String,
-    /// The path behind which to go on; empty for the beginning.
+    /// The path after which to continue. Empty for the first page.
     pub after: String,
 }
 
-/// A piece of a search.
+/// One page of search results.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FindPage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// Below this znode.
+    /// The root of the searched subtree.
     pub path: ZnodePath,
-    /// What was found, in the order of the tree.
+    /// The matches, in tree order.
     pub hits: Vec<Hit>,
-    /// Znodes that were read.
+    /// The number of znodes read.
     pub read: u64,
-    /// Those that the ACL hides.
+    /// The number of znodes hidden by ACLs.
     pub denied: u64,
-    /// All that stand there; nothing where the servers cannot count them.
+    /// The number of znodes in the subtree, or `None` if the servers can't count them.
     pub all: Option<u64>,
-    /// Whether the ensemble was busy, and was spared.
+    /// Whether the search slowed down because the ensemble was busy.
     pub slowed: bool,
-    /// The path behind which the next piece goes on; nothing at the end.
+    /// The cursor for the next page, or `None` at the end.
     pub next: Option<ZnodePath>,
-    /// When.
     pub read_at: Timestamp,
 }
 
-/// A znode that was found.
+/// A matching znode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Hit {
-    /// Where.
     pub path: ZnodePath,
-    /// What stands around the text in its data, with the text in the middle; nothing where its name has it.
+    /// The data before the match, the match, and the data after it. `None` if the name matched.
     pub excerpt: Option<[String; 3]>,
-    /// Bytes of its data.
+    /// The size of its data.
     pub bytes: u64,
     /// The version of its data.
     pub version: i32,
-    /// Whether it goes with a session.
     pub ephemeral: bool,
     /// When its data last changed.
     pub changed_at: Timestamp,
 }
 
 impl FindPage {
-    /// This piece and the one that follows it.
+    /// Merges the following page into this one.
     pub fn join(&mut self, next: Self) {
         self.hits.extend(next.hits);
         self.read += next.read;

@@ -1,11 +1,11 @@
-//! How much a tree holds, branch by branch. Measurements are stored in this form: a new field needs a default.
+//! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a default.
 
 use serde::{Deserialize, Serialize};
 
 use super::ZnodePath;
 use crate::Timestamp;
 
-/// `jute.maxbuffer`, unless somebody raised it: a Java client takes no longer answer.
+/// The default `jute.maxbuffer`. A Java client rejects longer responses.
 pub const PACKET_LIMIT: u64 = 0xf_ffff;
 
 /// One measurement.
@@ -15,58 +15,53 @@ pub struct Usage {
     pub total: Branch,
     /// The largest children of its root, by each measure.
     pub branches: Vec<Branch>,
-    /// Parents whose list of children takes more than half of the packet limit, the longest first.
+    /// Parents whose child list exceeds half of the packet limit, the longest first.
     pub wide: Vec<Wide>,
-    /// Znodes that were looked at.
+    /// The number of znodes read.
     pub read: u64,
     /// Whether ACLs or the time limit left something out.
     pub is_partial: bool,
-    /// When.
     pub at: Timestamp,
 }
 
-/// A znode with everything below it.
+/// The size of a znode and its descendants.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Branch {
-    /// Where.
     pub path: ZnodePath,
-    /// Paths and data.
+    /// The total size of paths and data.
     pub bytes: u64,
-    /// Itself included.
+    /// The number of znodes, including this one.
     pub znodes: u64,
-    /// Its own children, always exact.
+    /// The number of direct children, which is always exact.
     pub children: u64,
     /// Whether bytes and znodes come from a sample.
     pub is_estimate: bool,
 }
 
-/// A parent of very many.
+/// A znode with very many children.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Wide {
-    /// Where.
     pub path: ZnodePath,
-    /// Of how many.
     pub children: u64,
-    /// The size of the answer that lists them.
+    /// The size of the response that lists the children.
     pub list_bytes: u64,
 }
 
-/// What makes a branch large.
+/// A measure of a branch's size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// Paths and data.
+    /// The total size of paths and data.
     Bytes,
-    /// All its znodes.
+    /// The number of znodes in the subtree.
     Znodes,
-    /// Its own children.
+    /// The number of direct children.
     Children,
 }
 
 impl Measure {
-    /// All of them.
     pub const ALL: [Self; 3] = [Self::Bytes, Self::Znodes, Self::Children];
 
-    /// The word in addresses.
+    /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             Self::Bytes => "bytes",
@@ -75,7 +70,7 @@ impl Measure {
         }
     }
 
-    /// How large a branch is by it.
+    /// Returns the branch's size by this measure.
     pub const fn of(self, branch: &Branch) -> u64 {
         match self {
             Self::Bytes => branch.bytes,
@@ -86,12 +81,12 @@ impl Measure {
 }
 
 impl Usage {
-    /// Whether every child of the root is among the branches.
+    /// Returns whether `branches` has every child of the root.
     pub const fn names_all(&self) -> bool {
         self.branches.len() as u64 == self.total.children
     }
 
-    /// The root or one of its children: an empty one where it was not there, and nothing where that is not known.
+    /// Returns the size of the root or of one of its children. The branch is empty if it didn't exist, and `None` if that is unknown.
     pub fn branch(&self, path: &ZnodePath) -> Option<Branch> {
         let absent = || Branch { path: path.clone(), bytes: 0, znodes: 0, children: 0, is_estimate: false };
         self.branches.iter().chain([&self.total]).find(|branch| branch.path == *path).cloned().or_else(|| self.names_all().then(absent))

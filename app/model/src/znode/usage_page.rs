@@ -1,4 +1,4 @@
-//! How much the branches below a znode hold, beside what they held on an earlier day.
+//! The page that compares a subtree's branch sizes with those of an earlier day.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,32 +7,31 @@ use crate::{
     znode::usage::{Measure, Usage},
 };
 
-/// What the address asks for.
+/// The query parameters of the usage page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct UsageQuery {
-    /// Below which znode; empty for the root.
+    /// The subtree to measure. Empty for the root.
     pub path: String,
     /// The key of a measure; empty for bytes.
     pub by: String,
 }
 
 impl UsageQuery {
-    /// The measure that is meant.
+    /// Returns the selected measure, which defaults to bytes.
     pub fn measure(&self) -> Measure {
         Measure::ALL.into_iter().find(|measure| measure.key() == self.by).unwrap_or(Measure::Bytes)
     }
 }
 
-/// The page.
+/// The data of the usage page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct UsagePage {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// As just measured.
+    /// The current measurement.
     pub now: Usage,
     /// The newest measurement of an earlier day.
     pub earlier: Option<Usage>,
-    /// Whether the parent may be read, too.
+    /// Whether the viewer may also read the parent.
     pub can_go_up: bool,
 }

@@ -1,4 +1,4 @@
-//! Checks the create form field by field. All faults are reported at once, each with its field.
+//! Validates the create form. All errors are reported at once, each with its field.
 
 mod names;
 mod placing;
@@ -23,18 +23,18 @@ use crate::{
     name::check_label,
 };
 
-/// The most that a namespace's name may have.
 const NAMESPACE_LIMIT: u8 = 63;
-/// The JVM needs room beside its heap: at most three quarters of the limit.
+/// The heap can use at most three quarters of the memory limit, because the JVM needs memory outside it.
 const HEAP_SHARE: (u64, u64) = (3, 4);
-/// The least with which a server of an empty ensemble starts and answers in time.
+/// The minimum with which a server of an empty ensemble starts and responds in time.
 pub(crate) const LEAST_CPU: (&str, Quantity) = ("20m", Quantity::of_milli(20));
 pub(crate) const LEAST_MEMORY: (&str, Quantity) = ("192Mi", Quantity::of_mib(192));
 const LEAST_STORAGE: (&str, Quantity) = ("64Mi", Quantity::of_mib(64));
 pub(crate) const LEAST_HEAP_MB: u32 = 64;
 
-/// Checks the whole form against what the cluster offers. `taken` says what has a name already, as kind and name;
-/// `nodes` which nodes a cluster has, where they are seen.
+/// Validates the form against the cluster's options.
+///
+/// `taken_by` returns the kind and name of the object that already uses a name. `nodes` returns a cluster's nodes, if they are visible.
 pub fn check(
     form: &CreateForm,
     offer: &CreateOffer,
@@ -95,7 +95,7 @@ pub fn check(
     }
 }
 
-/// What was found so far, in the order of the form.
+/// The errors found so far, in form order.
 #[derive(Default)]
 struct Faults(Vec<CreateFault>);
 
@@ -104,7 +104,7 @@ impl Faults {
         self.0.push(CreateFault { field, fault });
     }
 
-    /// Fields of the pod template are checked by who would keep it.
+    /// Validates the pod template fields by the rules of the object that would store them.
     fn pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
         let home = PodHome::of(driver?, Layout::Menagerie)?;
         let checked = form.pods().changes(home, &PodValues::new(), &[]);
@@ -116,7 +116,7 @@ impl Faults {
     }
 }
 
-/// The typed text without blanks around it; nothing typed is a fault of its own.
+/// Trims the input. Fails if nothing remains.
 fn typed(text: &str) -> Result<&str, FieldFault> {
     match text.trim() {
         "" => Err(FieldFault::Missing),
@@ -145,7 +145,7 @@ fn yes_or_no(text: &str) -> Result<bool, FieldFault> {
     }
 }
 
-/// One of those that the panel makes, on a cluster that serves its objects.
+/// Accepts a driver that can create ensembles and whose resource types the cluster serves.
 fn driver(form: &CreateForm, cluster: Option<&ClusterOffer>) -> Result<DriverKind, FieldFault> {
     let word = typed(&form.driver)?;
     let driver = DriverKind::MADE.into_iter().find(|driver| driver.key() == word).ok_or_else(|| not_offered(word))?;
@@ -157,7 +157,7 @@ fn driver(form: &CreateForm, cluster: Option<&ClusterOffer>) -> Result<DriverKin
     }
 }
 
-/// An ensemble elsewhere would be made and never seen.
+/// Rejects a namespace that Menagerie doesn't watch, because the new ensemble would be invisible.
 fn looked_after(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<(), FieldFault> {
     match cluster.and_then(|cluster| cluster.only_namespace.as_ref()) {
         Some(only) if only != namespace => Err(FieldFault::OtherNamespace { only: only.clone() }),
@@ -165,21 +165,21 @@ fn looked_after(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<(), F
     }
 }
 
-/// The package that makes it, with the operator that will run it: one that acts in the namespace, where there is such a one.
+/// Returns the OpenSaola package and its operator, preferring an operator that watches the namespace.
 fn package(name: &EnsembleName, driver: Option<DriverKind>, cluster: &ClusterOffer) -> Option<Package> {
     let package = cluster.package.clone().ok().filter(|_| driver == Some(DriverKind::OpenSaola))?;
     let acting = cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
     Some(Package { operator: acting.map_or(package.operator, |acting| acting.baseline.clone()), ..package })
 }
 
-/// Without a known driver a version of any of them will do.
+/// Finds the offered version. Accepts any driver's version if the driver is unknown.
 fn version<'a>(form: &CreateForm, offer: &'a CreateOffer, driver: Option<DriverKind>) -> Result<&'a VersionOffer, FieldFault> {
     let version = typed(&form.version)?;
     let fits = |offered: &&VersionOffer| offered.version == version && driver.is_none_or(|driver| driver == offered.driver);
     offer.versions.iter().find(fits).ok_or_else(|| not_offered(version))
 }
 
-/// Of what the driver can be told; without a known driver anything that one of them can.
+/// Accepts a volume policy that the driver supports, or any policy if the driver is unknown.
 fn volumes(text: &str, driver: Option<DriverKind>) -> Result<Volumes, FieldFault> {
     let word = typed(text)?;
     let fits = |volumes: &Volumes| driver.is_none_or(|driver| Volumes::offered(driver).contains(volumes));
@@ -192,7 +192,9 @@ fn amount(text: &str, (least, at_least): (&str, Quantity)) -> Result<(String, Qu
     if quantity < at_least { Err(FieldFault::TooSmall { least: least.to_owned() }) } else { Ok((text.to_owned(), quantity)) }
 }
 
-/// The heap is checked against the memory limit only where that is one. Stackable's operator gives it its own share, whatever is typed.
+/// Validates the heap, and compares it with the memory limit if that is valid.
+///
+/// Ignores the input for Stackable, whose operator always derives the heap from the memory.
 fn heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) -> Result<u32, FieldFault> {
     if let (Some(DriverKind::Stackable), Some(memory)) = (driver, memory) {
         return Ok(stackable::heap_mb(memory));
@@ -205,7 +207,7 @@ fn heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) -> Res
     memory.map_or(Ok(()), |memory| heap_fits(heap_mb, memory)).map(|()| heap_mb)
 }
 
-/// Whether a heap leaves enough of the memory limit.
+/// Checks that the heap leaves enough of the memory limit free.
 pub(crate) fn heap_fits(heap_mb: u32, memory: Quantity) -> Result<(), FieldFault> {
     let most_mb = memory.mib().saturating_mul(HEAP_SHARE.0) / HEAP_SHARE.1;
     if u64::from(heap_mb) > most_mb { Err(FieldFault::HeapTooLarge { most_mb }) } else { Ok(()) }

@@ -1,4 +1,4 @@
-//! What can be wrong with a form, field by field. The words for it stand in the catalogue.
+//! Validation errors of form fields. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +35,7 @@ pub enum Field {
     NetworkPolicy,
     Reason,
     Account,
-    /// A group of the company's sign-in.
+    /// An OpenID Connect group.
     Group,
     Kind,
     Role,
@@ -44,54 +44,54 @@ pub enum Field {
     Password,
     /// Certificates in PEM, and a key.
     Certificates,
-    /// For whom a credential is used.
+    /// The users that a credential applies to.
     UsedFor,
     /// An uploaded file.
     Archive,
-    /// How many pods an operator has.
+    /// The number of operator pods.
     Topology,
     /// The registry of an operator's image.
     Repository,
-    /// The project in it.
+    /// The project within the registry.
     Project,
-    /// The namespace whose ensembles an operator runs.
+    /// The namespace that an operator watches.
     Watch,
     /// The path of a znode.
     Path,
-    /// Another path, where something goes.
+    /// A destination path.
     To,
-    /// What a znode holds.
+    /// The data of a znode.
     Data,
-    /// Who may do what to a znode.
+    /// The ACL of a znode.
     Acl,
-    /// How a znode lives.
+    /// The create mode of a znode.
     Mode,
     /// A time to live.
     Ttl,
     /// The transaction that created a znode.
     Czxid,
-    /// How many children are deleted at once.
+    /// The number of children deleted at once.
     Batch,
-    /// A rule of alerts.
+    /// An alert rule.
     Rule,
-    /// A selector of ensembles.
+    /// A label selector for ensembles.
     Labels,
-    /// The limit of a rule.
+    /// The threshold of an alert rule.
     Limit,
-    /// For how long a rule must hold.
+    /// How long a rule's condition must hold.
     Seconds,
-    /// For how long alerts are muted.
+    /// How long alerts are muted.
     Hours,
-    /// A limit of a quota.
+    /// A quota limit.
     Quota(QuotaLimit),
-    /// A setting of ZooKeeper.
+    /// A ZooKeeper setting.
     Setting(SettingKey),
     /// A field of the pod template.
     Pod(PodKey),
 }
 
 impl Field {
-    /// The field's name in forms.
+    /// Returns the field's name in forms.
     pub const fn key(self) -> &'static str {
         match self {
             Field::Driver => "driver",
@@ -142,92 +142,139 @@ impl Field {
     }
 }
 
-/// What is wrong with one field.
+/// A form field and its validation error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateFault {
-    /// The field.
     pub field: Field,
-    /// What is wrong.
     pub fault: FieldFault,
 }
 
-/// What is wrong.
+/// The reason that a field's value is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FieldFault {
-    /// Nothing was typed.
+    /// The field is empty.
     Missing,
-    /// Kubernetes refuses such a name.
+    /// Not a valid Kubernetes name.
     Label(LabelFault),
-    /// The cluster does not serve the objects of this driver: its operator is not installed there.
-    NoOperator { driver: DriverKind },
-    /// OpenSaola cannot make ensembles on the cluster yet.
-    Platform { lacks: PlatformLack },
-    /// OpenSaola's templates would read it as a number, as a truth value or as nothing.
-    NotText { value: String },
-    /// No registry or no project of a container image.
-    NotAnImagePart { value: String },
-    /// Not one of those offered.
-    NotOffered { value: String },
+    /// The driver's operator isn't installed, so the cluster doesn't serve its resource types.
+    NoOperator {
+        driver: DriverKind,
+    },
+    /// OpenSaola cannot create ensembles on the cluster yet.
+    Platform {
+        lacks: PlatformLack,
+    },
+    /// OpenSaola's templates would parse the value as a number, a boolean or null.
+    NotText {
+        value: String,
+    },
+    /// Not a valid image registry or project.
+    NotAnImagePart {
+        value: String,
+    },
+    /// Not one of the available options.
+    NotOffered {
+        value: String,
+    },
     /// Not an odd number from 1 to 9.
     Members(SizeFault),
     /// Not a Kubernetes quantity.
-    NotAQuantity { value: String },
-    /// Below what a member needs.
-    TooSmall { least: String },
-    /// Heap leaves too little of the memory limit; the most that fits, in MiB.
-    HeapTooLarge { most_mb: u64 },
+    NotAQuantity {
+        value: String,
+    },
+    /// Less than a member needs.
+    TooSmall {
+        least: String,
+    },
+    /// The heap leaves too little of the memory limit free. `max_mb` is the largest heap that fits, in MiB.
+    HeapTooLarge {
+        most_mb: u64,
+    },
     /// Not a whole number.
-    NotANumber { value: String },
-    /// Not a scope.
-    NotAScope { value: String },
-    /// No such cluster is configured; what was probably meant.
-    NoSuchCluster { value: String, near: Option<String> },
-    /// Out of the bounds.
-    OutOfBounds { least: u16, most: u16 },
-    /// Shorter than is safe.
-    TooShort { least: u16 },
-    /// A colon, which ends a name.
+    NotANumber {
+        value: String,
+    },
+    NotAScope {
+        value: String,
+    },
+    /// No cluster of this name is configured.
+    NoSuchCluster {
+        value: String,
+        near: Option<String>,
+    },
+    OutOfBounds {
+        least: u16,
+        most: u16,
+    },
+    /// Too short to be secure.
+    TooShort {
+        least: u16,
+    },
+    /// The name contains a colon, which would end it.
     NoColon,
-    /// Not a selector of labels.
+    /// Not a label selector.
     NotASelector,
-    /// A limit for a rule that has no number.
+    /// A threshold was given for a rule that has none.
     NoLimit,
-    /// A rule of a cluster or of Menagerie itself, for less than that.
+    /// The rule concerns a cluster or Menagerie itself, but the scope is narrower.
     RuleIsWider,
-    /// A path, where only whole ensembles count.
+    /// The scope has a znode path, but only entire ensembles are allowed.
     WholeEnsembles,
-    /// No key is configured that could encrypt it.
+    /// No encryption key is configured.
     NoEncryptionKey,
-    /// Certificates that cannot be used.
+    /// Unusable certificates.
     Pem(PemFault),
-    /// Longer than is kept.
-    TooLong { limit: u16 },
-    /// There are this many already, which is the limit.
-    TooMany { limit: u16 },
-    /// Taken by an object in that namespace.
-    Taken { by: String },
-    /// Taken by what an earlier ensemble of the name left, as kubectl takes it.
-    LeftBehind { namespace: String, objects: Vec<String> },
-    /// Taken by volumes that an earlier ensemble of the name left.
-    VolumesKept { volumes: u16 },
-    /// The volumes that shall be taken over belonged to so many members; nothing where they are not whole.
-    KeptMembers { members: Option<u16> },
-    /// Servers that are run this way would not find the data on them.
+    /// Too long to store.
+    TooLong {
+        limit: u16,
+    },
+    /// The maximum number already exists.
+    TooMany {
+        limit: u16,
+    },
+    /// An object in the namespace already has the name.
+    Taken {
+        by: String,
+    },
+    /// An earlier ensemble of this name left objects behind. `objects` is in kubectl syntax.
+    LeftBehind {
+        namespace: String,
+        objects: Vec<String>,
+    },
+    /// An earlier ensemble of this name left volumes behind.
+    VolumesKept {
+        volumes: u16,
+    },
+    /// The volumes to reuse belonged to an ensemble of `members` members. `None` if some volumes are missing.
+    KeptMembers {
+        members: Option<u16>,
+    },
+    /// Servers run by this driver wouldn't find the data on the retained volumes.
     KeptByOthers,
-    /// No node of the cluster could take a pod.
-    NoNode { fit: NodeFit },
-    /// Members must be apart, and there are fewer places than members.
-    TooFewPlaces { members: u16, places: u16, zones: bool },
-    /// The roles do not reach there.
+    /// No node in the cluster can run the pod.
+    NoNode {
+        fit: NodeFit,
+    },
+    /// Anti-affinity is required, but there are fewer nodes or zones than members.
+    TooFewPlaces {
+        members: u16,
+        places: u16,
+        zones: bool,
+    },
+    /// The user's roles don't cover the target.
     NotGranted,
-    /// The panel looks after another namespace of the cluster, and after no more.
-    OtherNamespace { only: String },
-    /// Not the name that had to be typed.
-    NotTheName { name: String },
-    /// A setting of ZooKeeper would have a value that it must not have.
+    /// Menagerie is restricted to another namespace of this cluster.
+    OtherNamespace {
+        only: String,
+    },
+    /// The confirmation doesn't match the expected name.
+    NotTheName {
+        name: String,
+    },
+    /// Invalid value for a ZooKeeper setting.
     Setting(SettingFault),
-    /// A field of the pod template would have a value that it must not have.
+    /// Invalid value for a pod template field.
     Pod(PodFault),
-    /// What is typed about a znode cannot be so.
+    /// Invalid input for a znode.
     Znode(ZnodeFault),
 }

@@ -1,4 +1,4 @@
-//! Volumes that outlived their ensemble. Its name is free for one that takes them over.
+//! Volumes that outlived their ensemble. A new ensemble can have the same name if it reuses them.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,16 +8,15 @@ use crate::{
     ensemble::{driver::DriverKind, member::Volume},
 };
 
-/// The volumes of an ensemble that is gone.
+/// The volumes of a deleted ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptVolumes {
-    /// The ensemble that had them.
     pub ensemble: EnsembleName,
-    /// In the order of its members.
+    /// In member order.
     pub volumes: Vec<Volume>,
-    /// Since when the oldest is there.
+    /// Creation time of the oldest volume.
     pub made: Option<Timestamp>,
-    /// Whether an operator made them. Servers find their data only where those are that wrote it.
+    /// Whether an operator created the volumes. Servers only find data that was written in their own directory layout.
     pub by_operator: bool,
     /// The number of voters at the deletion, if Menagerie recorded it. A scale-down can leave more volumes than that.
     #[serde(default)]
@@ -30,7 +29,7 @@ impl KeptVolumes {
         self.last_size.into_iter().chain([self.volumes.len() as u16]).find(|members| self.fits(*members))
     }
 
-    /// Whether an ensemble of this size can take the volumes over. Any other size might lack a quorum of the voters on them.
+    /// Returns whether an ensemble of this size can reuse the volumes. Any other size might lack a quorum of the voters recorded on them.
     pub fn fits(&self, members: u16) -> bool {
         let is_known_size = self.last_size == Some(members) || usize::from(members) == self.volumes.len();
         let has_volume =
@@ -39,7 +38,7 @@ impl KeptVolumes {
         is_known_size && is_majority && SizeFault::of(members).is_none() && (0..members).all(has_volume)
     }
 
-    /// Whether who runs ensembles this way finds the data.
+    /// Returns whether servers run by `driver` would find the data.
     pub const fn suits(&self, driver: DriverKind) -> bool {
         matches!((self.by_operator, driver), (false, DriverKind::StatefulSet) | (true, DriverKind::Pravega | DriverKind::OpenSaola))
     }

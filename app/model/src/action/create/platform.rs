@@ -1,15 +1,17 @@
-//! New ensembles through OpenSaola: what must be there first, and which values may be sent at all. The package's templates paste values into YAML
-//! as they are (`3.7.2`, a line break and `replicas: 7` gave seven members), and the platform itself checks none of them.
+//! Prerequisites and safe values for creating an ensemble through OpenSaola.
+//!
+//! The package's templates paste values into YAML unescaped, and the platform validates none of them. For example, a version of `3.7.2`, a
+//! line break and `replicas: 7` yields seven members.
 
 use serde::{Deserialize, Serialize};
 
 use crate::kubernetes::quantity::Quantity;
 
-/// The baseline of the package from which an ensemble is made.
+/// The package baseline that ensembles are created from.
 pub const BASELINE: &str = "zookeeper-cluster";
-/// The package's own form has a whole core here. Less than is asked for would be refused where nobody looks: in the ZooKeeper operator's log.
+/// One core, as in the package's own form. A limit below the request would be rejected, which only shows in the ZooKeeper operator's log.
 const LEAST_CPU_LIMIT: Quantity = Quantity::of(1);
-/// Versions for which the package knows an image, each with its tag. Of any other it makes an empty tag, and is content.
+/// The image tag of each version that the package supports. For any other version it renders an empty tag without an error.
 const TAGS: [(&str, &str); 2] = [("3.7.2", "3.7.2"), ("3.7.1", "3.7.1-2")];
 
 /// The package that is enabled on a cluster, and the operator that it runs there.
@@ -17,35 +19,33 @@ const TAGS: [(&str, &str); 2] = [("3.7.2", "3.7.2"), ("3.7.1", "3.7.1-2")];
 pub struct Package {
     /// The name of its `MiddlewarePackage`, which is also its Secret's.
     pub name: String,
-    /// Its version.
     pub version: String,
     /// The baseline of the `MiddlewareOperator` that is ready.
     pub operator: String,
 }
 
-/// An operator that is ready.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReadyOperator {
-    /// The baseline that it is made from.
+    /// The baseline that the operator was created from.
     pub baseline: String,
-    /// The namespaces whose ensembles it runs; none where it runs those of all.
+    /// The watched namespaces. Empty means all.
     pub watches: Vec<String>,
 }
 
-/// What lacks on a cluster where OpenSaola shall make ensembles.
+/// A component that a cluster still needs before OpenSaola can create ensembles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlatformLack {
     /// OpenSaola itself.
     Platform,
-    /// An enabled package of ZooKeeper.
+    /// An enabled ZooKeeper package.
     Package,
-    /// A `MiddlewareOperator` of ZooKeeper that is ready.
+    /// A ready `MiddlewareOperator` for ZooKeeper.
     Operator,
 }
 
 impl PlatformLack {
-    /// The word in REST.
+    /// Returns the key used in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             PlatformLack::Platform => "platform",
@@ -55,7 +55,7 @@ impl PlatformLack {
     }
 }
 
-/// Registry and project of an image, if it is the one that the package makes for this version.
+/// Returns the registry and project of `image`, if it is the image that the package would use for `version`.
 pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     let (_, tag) = TAGS.iter().find(|(known, _)| *known == version)?;
     let repository = image.strip_suffix(tag)?.strip_suffix("/zookeeper:")?;
@@ -66,20 +66,21 @@ pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     (repository.contains('/') && repository.split('/').all(plain)).then_some(repository)
 }
 
-/// Whether a tag may be the package's for that version: the version alone, or with a build behind it.
+/// Returns whether `tag` is `version`, with or without a build suffix.
 pub fn is_tag_of(tag: &str, version: &str) -> bool {
     tag.strip_prefix(version).is_some_and(|build| build.is_empty() || build.starts_with('-'))
 }
 
-/// Whether a name is still that text when YAML reads it without quotes: not a number, a truth value or nothing.
+/// Returns whether YAML parses the unquoted name as that string, rather than as a number, a boolean or null.
 pub fn reads_as_text(name: &str) -> bool {
     const WORDS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
     let allowed = |c: char| c.is_ascii_alphanumeric() || "-.".contains(c);
     name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(allowed) && !WORDS.contains(&name.to_ascii_lowercase().as_str())
 }
 
-/// An amount as it is to be sent: digits, and perhaps a unit. A fraction or a power of ten
-/// would read as a number that Kubernetes refuses, a zero in front as one of base eight.
+/// Formats a quantity as digits and an optional unit.
+///
+/// YAML would parse a fraction or an exponent as a number that Kubernetes rejects, and a leading zero as octal.
 pub fn plain_amount(text: &str) -> String {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let is_plain = unit.len() < text.len() && unit.chars().all(|c| c.is_ascii_alphabetic()) && !text.starts_with('0');
@@ -89,13 +90,13 @@ pub fn plain_amount(text: &str) -> String {
     }
 }
 
-/// The limit of CPU to a request.
+/// Returns the CPU limit for a CPU request.
 pub fn cpu_limit(request: &str) -> String {
     let request = Quantity::parse(request).unwrap_or(LEAST_CPU_LIMIT);
     request.max(LEAST_CPU_LIMIT).to_string()
 }
 
-/// Whether a namespace is among those that are watched; none named is all of them.
+/// Returns whether `namespace` is watched. An empty list means all namespaces.
 pub fn is_watched(watches: &[String], namespace: &str) -> bool {
     watches.is_empty() || watches.iter().any(|watched| watched == namespace)
 }

@@ -1,22 +1,21 @@
-//! Sizes that belong together, as the platform's package recommends them. They fill the form; everything can be changed afterwards.
+//! The sizes that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
 
 use super::{ClusterOffer, CreateForm, CreateOffer, VersionOffer};
 use crate::ensemble::driver::DriverKind;
 
-/// A recommendation.
+/// A recommended set of sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Preset {
-    /// One member: what is lost with it can be made again.
+    /// One member, for data that can be recreated.
     Development,
     /// Three members, which survive the loss of one.
     Production,
 }
 
 impl Preset {
-    /// All of them.
     pub const ALL: [Preset; 2] = [Preset::Development, Preset::Production];
 
-    /// The word in URLs.
+    /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             Preset::Development => "development",
@@ -24,7 +23,8 @@ impl Preset {
         }
     }
 
-    /// Members, CPU, memory, heap in MiB and volume. The heap is half of the memory: the rest is for buffers and for the file system's cache.
+    /// Returns members, CPU, memory, heap in MiB and volume size. The heap is half of the memory, which leaves the rest for buffers and the
+    /// page cache.
     const fn sizes(self) -> [&'static str; 5] {
         match self {
             Preset::Development => ["1", "1", "2Gi", "1024", "20Gi"],
@@ -34,7 +34,7 @@ impl Preset {
 }
 
 impl CreateForm {
-    /// The first ensemble of a cluster that has none: small, with what the cluster offers. What it does not offer is left for a person to fill.
+    /// Returns a form for a small first ensemble, filled in from `offer`. Fields without an option are left for the user.
     #[must_use]
     pub fn first(offer: &CreateOffer) -> Self {
         let has_volumes = |cluster: &&ClusterOffer| cluster.storage_classes.iter().any(|class| class.default);
@@ -50,7 +50,7 @@ impl CreateForm {
         }
     }
 
-    /// The form with the sizes of the preset that was asked for, to be looked at before anything is reviewed; unchanged where none was.
+    /// Fills in the sizes of the requested preset, if any. Clears `review` so that the user sees the values first.
     #[must_use]
     pub fn preset(self) -> Self {
         let Some(preset) = Preset::ALL.into_iter().find(|preset| preset.key() == self.preset) else { return self };
@@ -58,7 +58,7 @@ impl CreateForm {
         Self { members, cpu, memory, heap_mb, storage, preset: String::new(), review: String::new(), ..self }
     }
 
-    /// Whether the sizes are those of a preset.
+    /// Returns whether the form's sizes equal the preset's.
     pub fn is(&self, preset: Preset) -> bool {
         [&self.members, &self.cpu, &self.memory, &self.heap_mb, &self.storage].map(|value| value.trim()) == preset.sizes()
     }

@@ -1,26 +1,27 @@
-//! New ensembles through Stackable's operator (26.7), by its documented schema: what it can read of an amount, and what it derives itself. What it
-//! cannot read it says in its own log only, and makes nothing.
+//! The quantity formats and derived values of the Stackable operator (26.7), according to its documented schema.
+//!
+//! If the operator can't parse a value, it creates nothing and reports the error only in its own log.
 
 use crate::kubernetes::quantity::Quantity;
 
-/// The one role group; a change of size needs to know which.
+/// The only role group. Scaling needs its name.
 pub const ROLE_GROUP: &str = "default";
-/// It takes 40 characters; from the 38th on it shortens the StatefulSet's name, by which the volumes are found.
+/// The operator accepts 40 characters, but from 38 on it truncates the StatefulSet's name, which is needed to find the volumes.
 pub const NAME_LIMIT: u8 = 37;
-/// The heap that it gives a server: four fifths of the memory, whatever else is said.
+/// The operator always sets the heap to four fifths of the memory.
 const HEAP_SHARE: (u64, u64) = (4, 5);
 
-/// The StatefulSet that it makes for a cluster of this name; services and claims are named after it.
+/// Returns the name of the StatefulSet that the operator creates. Services and claims are named after it.
 pub fn stateful_set(cluster: &str) -> String {
     format!("{cluster}-server-{ROLE_GROUP}")
 }
 
-/// Memory in whole mebibytes: it reads a number with a binary unit and nothing else.
+/// Formats memory in whole MiB, because the operator only parses numbers with a binary unit.
 pub fn memory(typed: &str) -> String {
     Quantity::parse(typed).map_or_else(|| typed.to_owned(), |amount| format!("{}Mi", amount.mib()))
 }
 
-/// The heap of a member, in MiB.
+/// Returns the heap of a member in MiB.
 pub fn heap_mb(memory: Quantity) -> u32 {
     u32::try_from(memory.mib().saturating_mul(HEAP_SHARE.0) / HEAP_SHARE.1).unwrap_or(u32::MAX)
 }

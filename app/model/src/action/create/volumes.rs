@@ -1,10 +1,10 @@
-//! What becomes of a new ensemble's data: whether it lies on volumes, and whether these outlive it.
+//! Whether a new ensemble stores its data on volumes, and whether they outlive it.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ensemble::driver::DriverKind;
 
-/// Where the data lies, and for how long.
+/// Where an ensemble's data is stored, and for how long.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Volumes {
@@ -13,17 +13,17 @@ pub enum Volumes {
     Retain,
     /// On volumes that are deleted with the ensemble.
     Delete,
-    /// In the pods: what one pod holds goes with it, and all of it when all are gone at once.
+    /// In the pods. Each copy is lost with its pod, and all data is lost if all pods are gone at once.
     Ephemeral,
 }
 
 use Volumes as V;
 
 impl Volumes {
-    /// All of them, the safest first.
+    /// All policies, safest first.
     pub const ALL: [Volumes; 3] = [V::Retain, V::Delete, V::Ephemeral];
 
-    /// The word in forms and in REST.
+    /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             V::Retain => "retain",
@@ -32,12 +32,12 @@ impl Volumes {
         }
     }
 
-    /// The one with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|volumes| volumes.key() == key)
     }
 
-    /// What each driver can be told. The platform's package knows volumes only, and Stackable's operator never deletes one.
+    /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and the Stackable operator never deletes
+    /// one.
     pub const fn offered(driver: DriverKind) -> &'static [Volumes] {
         match driver {
             DriverKind::Pravega => &Self::ALL,
@@ -46,7 +46,7 @@ impl Volumes {
         }
     }
 
-    /// The word by which pravega's operator and StatefulSets call what happens to volumes.
+    /// Returns the name of the policy in the pravega operator and in StatefulSets.
     pub const fn policy(self) -> &'static str {
         match self {
             V::Retain => "Retain",

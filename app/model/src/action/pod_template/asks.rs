@@ -1,10 +1,10 @@
-//! What a pod asks of a node once its template has changed.
+//! Applies pod template changes to a pod's scheduling requirements.
 
 use super::{AntiAffinity, PodChange, PodKey, Toleration, pairs};
 use crate::kubernetes::node::PodAsks;
 
 impl PodAsks {
-    /// The same with these changes of the template.
+    /// Returns the requirements after `changes`.
     pub fn with(mut self, changes: &[PodChange]) -> Self {
         for change in changes {
             let text = change.after.as_deref().unwrap_or_default();

@@ -1,31 +1,31 @@
-//! What can be wrong with a value. The words for it stand in the catalogue.
+//! Validation errors of pod template fields. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
 use super::Refusal;
 
-/// What is wrong.
+/// The reason that a pod template value is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PodFault {
-    /// It has a value, and members need one.
+    /// The field was cleared, but members need a value.
     Needed,
-    /// Whoever runs the ensemble does not act on it.
+    /// The ensemble's owner would ignore the field.
     Refused { why: Refusal },
     /// Not `key=value`.
     NotAPair { line: String },
     /// Not a qualified name: `name` or `domain/name`.
     NotAKey { key: String },
-    /// Not a value of a label: at most 63 letters, digits, `-`, `_` and `.`.
+    /// Not a label value: at most 63 letters, digits, `-`, `_` and `.`.
     NotALabelValue { value: String },
-    /// Belongs to Kubernetes, to whoever runs the ensemble, or to this panel.
+    /// The key is reserved by Kubernetes, the ensemble's owner or Menagerie.
     Reserved { key: String },
-    /// The key stands there twice.
+    /// The key appears twice.
     Twice { key: String },
-    /// Not a taint as kubectl writes it.
+    /// Not a taint in kubectl syntax.
     NotAToleration { line: String },
-    /// A template would read it as something else.
+    /// A template would misinterpret the value.
     NotForTemplates { value: String },
-    /// It was there before, and whoever runs the ensemble does not take away what was set.
+    /// The line was removed, but the ensemble's owner never removes a key that was set.
     Stays { line: String },
 }

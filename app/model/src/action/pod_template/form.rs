@@ -1,15 +1,15 @@
-//! What a person types, and the checked changes that follow from it. What is left out stays as it is; of what consists of lines, those that are no
-//! longer there go.
+//! The pod template form and the validated changes derived from it.
+//!
+//! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed.
 
 use serde::{Deserialize, Serialize};
 
 use super::{PodChange, PodFault, PodHome, PodKey, PodShape, PodValues, Refusal, value};
 use crate::action::create::{CreateFault, Field, FieldFault};
 
-/// The form as typed. It travels in the URL: it holds no secret.
+/// The raw form input. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct PodForm {
-    /// What was typed, field by field.
     #[serde(default)]
     pub typed: Vec<TypedPod>,
     /// `yes` to see the review page.
@@ -17,17 +17,15 @@ pub struct PodForm {
     pub review: String,
 }
 
-/// One field as typed.
+/// The raw input for one field.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct TypedPod {
-    /// The field.
     pub key: PodKey,
-    /// What was typed.
     pub value: String,
 }
 
 impl PodForm {
-    /// The form from an address or a body; names that are none of a field mean nothing.
+    /// Parses the pairs of a query string or form body. Ignores unknown names.
     pub fn from_pairs(pairs: Vec<(String, String)>) -> Self {
         let mut form = Self::default();
         for (name, value) in pairs {
@@ -40,29 +38,29 @@ impl PodForm {
         form
     }
 
-    /// The form that asks for just these changes.
+    /// Builds the form that requests exactly these changes.
     pub fn of(changes: &[PodChange]) -> Self {
         let typed = |change: &PodChange| TypedPod { key: change.key, value: change.after.clone().unwrap_or_default() };
         Self { typed: changes.iter().map(typed).collect(), review: "yes".to_owned() }
     }
 
-    /// Every field with its value.
+    /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let typed = self.typed.iter().map(|typed| (typed.key.key(), typed.value.clone()));
         typed.chain([("review", self.review.clone())]).collect()
     }
 
-    /// Whether the review is asked for.
+    /// Returns whether the user requested the review.
     pub fn is_review(&self) -> bool {
         self.review == "yes"
     }
 
-    /// What was typed for a field.
+    /// Returns the last input for `key`.
     pub fn value(&self, key: PodKey) -> Option<&str> {
         self.typed.iter().rev().find(|typed| typed.key == key).map(|typed| typed.value.as_str())
     }
 
-    /// The changes that follow, or everything that is wrong.
+    /// Returns the requested changes, or all validation errors.
     pub fn changes(&self, home: PodHome, present: &PodValues, refused: &[(PodKey, Refusal)]) -> Result<Vec<PodChange>, Vec<CreateFault>> {
         let (mut changes, mut faults) = (Vec::new(), Vec::new());
         for key in PodKey::ALL {
@@ -82,7 +80,7 @@ impl PodForm {
     }
 }
 
-/// What a field shall be. A value that is there already is nobody's fault now, whatever it is.
+/// Returns the field's new value. An unchanged value is accepted without validation.
 fn after(home: PodHome, key: PodKey, typed: &str, before: Option<&String>, why: Option<Refusal>) -> Result<Option<String>, FieldFault> {
     let same = before.map(String::as_str).unwrap_or_default();
     if is_as_it_was(key, typed, same) {
@@ -104,7 +102,7 @@ fn after(home: PodHome, key: PodKey, typed: &str, before: Option<&String>, why: 
     }
 }
 
-/// Browsers end lines with a carriage return, too.
+/// Compares the input with the old value, ignoring line order and the carriage returns that browsers send.
 fn is_as_it_was(key: PodKey, typed: &str, same: &str) -> bool {
     if !key.has_lines() {
         return typed.trim() == same || !same.is_empty() && key.same(typed.trim(), same);
@@ -117,13 +115,13 @@ fn is_as_it_was(key: PodKey, typed: &str, same: &str) -> bool {
     lines(typed) == lines(same)
 }
 
-/// Whether the key of a pair is there with any value: another value can be written, and nothing can be taken away.
+/// Returns whether `after` still has the key of `line`, with any value. Some owners can overwrite a key but not remove it.
 fn is_still_there(key: PodKey, line: &str, after: &str) -> bool {
     let name = |line: &str| line.split('=').next().unwrap_or_default().to_owned();
     key.shape() != PodShape::Pairs || after.lines().any(|after| name(after) == name(line))
 }
 
-/// The heap against the memory, as both will be; told at the field that changes.
+/// Checks the resulting heap against the resulting memory limit. Reports the error on the field that changes.
 fn room(changes: &[PodChange], present: &PodValues) -> Option<CreateFault> {
     let changed = |key: PodKey| changes.iter().find(|change| change.key == key);
     let will = |key: PodKey| changed(key).map_or_else(|| present.get(&key), |change| change.after.as_ref()).map(String::as_str);

@@ -1,4 +1,4 @@
-//! Where the pod template of an ensemble stands, by who runs it: the object, the path of each field in it, and what becomes of a change.
+//! Where each driver stores the pod template: the object, the path of each field, and how a change takes effect.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,11 +8,11 @@ use crate::{
     ensemble::driver::{DriverKind, Layout, OwnerSize},
 };
 
-/// Who keeps the pod template.
+/// The kind of object that stores the pod template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PodHome {
-    /// The template of a StatefulSet that this panel made.
+    /// The template of a StatefulSet that Menagerie created.
     StatefulSet,
     /// `spec.pod` of pravega's `ZookeeperCluster`.
     Pravega,
@@ -22,33 +22,31 @@ pub enum PodHome {
     Stackable,
 }
 
-/// Why a field cannot be changed there.
+/// The reason that a field can't be changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// The operator gives the JVM its own share of the memory.
+    /// The operator derives the heap from the memory.
     HeapByOperator,
-    /// The image brings its own settings of the log, and nothing in the pod changes them.
+    /// The image has its own logging configuration, which the pod can't override.
     LogByImage,
-    /// The operator writes it into a ConfigMap, and no pod tells whether it was done.
+    /// The operator writes the log level to a ConfigMap, and the pods don't show whether it was applied.
     LogByOperator,
-    /// The ConfigMap was made by an earlier panel and does not read it.
+    /// The ConfigMap was created by an older version of Menagerie and ignores the log level.
     LogOfEarlierPanel,
 }
 
-/// The object that keeps the pod template.
+/// The object that stores the pod template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodObject {
-    /// Who keeps it.
     pub home: PodHome,
-    /// The object's name.
     pub name: String,
-    /// The role group, where there are such.
+    /// The Stackable role group. Empty for other sources.
     pub group: String,
 }
 
 impl PodHome {
-    /// Who keeps the pod template of such an ensemble; `None` where this panel does not change it.
+    /// Returns `None` if Menagerie can't change the pod template of such an ensemble.
     pub fn of(driver: DriverKind, layout: Layout) -> Option<Self> {
         match (driver, layout) {
             (DriverKind::StatefulSet, Layout::Menagerie) => Some(Self::StatefulSet),
@@ -59,22 +57,22 @@ impl PodHome {
         }
     }
 
-    /// Whether whoever runs the ensemble replaces the pods by itself, the highest number first, whoever leads.
+    /// Returns whether the owner replaces the pods itself, highest ordinal first and regardless of the leader.
     pub const fn rolls_by_itself(self) -> bool {
         !matches!(self, Self::StatefulSet)
     }
 
-    /// Whether values go through templates, which read some characters as their own.
+    /// Returns whether values pass through templates, which treat some characters as syntax.
     pub const fn has_templates(self) -> bool {
         matches!(self, Self::OpenSaola)
     }
 
-    /// Whether it does not take away what was set once: it only writes what it is told.
+    /// Returns whether the owner only writes keys and never removes one that was set.
     pub const fn keeps_lines(self) -> bool {
         matches!(self, Self::OpenSaola)
     }
 
-    /// The path of a field, for people; or why it cannot be changed there.
+    /// Returns the field's path for display, or the reason that it is read-only.
     pub const fn path(self, key: K) -> Result<&'static str, Refusal> {
         Ok(match (self, key) {
             (Self::Stackable, K::HeapMb) => return Err(Refusal::HeapByOperator),
@@ -115,7 +113,7 @@ impl PodHome {
         })
     }
 
-    /// The object's kind.
+    /// Returns the Kubernetes kind of the object.
     pub const fn kind(self) -> &'static str {
         match self {
             Self::StatefulSet => "StatefulSet",
@@ -126,8 +124,9 @@ impl PodHome {
 }
 
 impl PodObject {
-    /// Where the pod template of an ensemble stands; `None` where this panel does not change it. Of several role groups it would have to be said
-    /// which.
+    /// Finds the object that stores the ensemble's pod template.
+    ///
+    /// Returns `None` if Menagerie can't change it, for example because several role groups make the target ambiguous.
     pub fn of(status: &EnsembleStatus, stateful_set: &str, size: Option<&OwnerSize>) -> Option<Self> {
         let home = PodHome::of(status.driver, status.layout)?;
         let group = match home {
@@ -141,7 +140,7 @@ impl PodObject {
         Some(Self { home, name, group })
     }
 
-    /// Its kind and name, for people.
+    /// Returns the kind and name for display.
     pub fn title(&self) -> String {
         format!("{} {}", self.home.kind(), self.name)
     }

@@ -1,13 +1,14 @@
-//! `key=value`, one a line: node selectors, labels and annotations. Checked as Kubernetes checks them, and nothing that is somebody else's passes.
+//! Validates node selectors, labels and annotations, written as one `key=value` per line. Applies the Kubernetes rules and rejects reserved
+//! keys.
 
 use std::collections::BTreeMap;
 
 use super::{PodFault, PodHome, PodKey};
 use crate::kubernetes::pod::{is_key, is_label_value};
 
-/// Domains whose labels and annotations belong to Kubernetes, to this panel or to an operator that runs ensembles.
+/// Domains whose labels and annotations belong to Kubernetes, Menagerie or an operator.
 const DOMAINS: [&str; 5] = ["kubernetes.io", "k8s.io", "menagerie.dev", "stackable.tech", "middleware.cn"];
-/// What operators select by, or write themselves.
+/// Keys that operators select by or write themselves.
 const WORDS: [&str; 9] = [
     "app",
     "release",
@@ -19,22 +20,22 @@ const WORDS: [&str; 9] = [
     "pod-template-hash",
     "pod-template-generation",
 ];
-/// The longest value of an annotation that a form takes; it travels in an address.
+/// Annotation values are limited because the form is sent in a URL.
 const ANNOTATION: usize = 1024;
 
-/// The pairs of a text that was checked.
+/// Parses text that was already validated.
 pub fn pairs(text: &str) -> BTreeMap<&str, &str> {
     text.lines().filter_map(|line| line.split_once('=')).collect()
 }
 
-/// Whether a label or an annotation of a pod is somebody's own. A node's labels are anybody's to select by.
+/// Returns whether a pod label or annotation key is reserved. Node selectors can use any key.
 pub fn is_reserved(key: &str) -> bool {
     let domain = key.split_once('/').map(|(domain, _)| domain);
     let within = |known: &str| domain.is_some_and(|domain| domain == known || domain.ends_with(&format!(".{known}")));
     WORDS.contains(&key) || DOMAINS.iter().any(|known| within(known))
 }
 
-/// The pairs as lines in order of key, or what is wrong with the first that is.
+/// Returns the pairs as lines sorted by key, or the first error.
 pub(super) fn check(home: PodHome, key: PodKey, typed: &str) -> Result<String, PodFault> {
     let mut found: BTreeMap<&str, &str> = BTreeMap::new();
     for line in typed.lines().map(str::trim).filter(|line| !line.is_empty()) {
@@ -64,7 +65,7 @@ fn is_annotation(value: &str) -> bool {
     value.len() <= ANNOTATION && !value.chars().any(char::is_control)
 }
 
-/// What neither a template nor YAML reads as something of its own.
+/// Returns whether the value contains nothing that a template or YAML treats as syntax.
 pub(super) fn is_for_templates(value: &str) -> bool {
     value.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,=@+ ".contains(c))
 }

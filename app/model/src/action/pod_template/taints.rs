@@ -1,8 +1,8 @@
-//! Tolerations as a person types them, one a line.
+//! Validates tolerations, written one per line.
 
 use super::{PodFault, Toleration};
 
-/// The tolerations as lines in order, or the first that is none.
+/// Returns the tolerations as sorted lines, or the first error.
 pub(super) fn check(typed: &str) -> Result<String, PodFault> {
     let mut lines: Vec<String> = Vec::new();
     for line in typed.lines().map(str::trim).filter(|line| !line.is_empty()) {

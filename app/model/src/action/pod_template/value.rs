@@ -1,4 +1,4 @@
-//! What a value must be, its plain form, and when two of them mean the same.
+//! Validates, normalises and compares pod template values.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use crate::{
 };
 
 impl PodKey {
-    /// Whether two values mean the same.
+    /// Returns whether two values mean the same.
     pub fn same(self, one: &str, other: &str) -> bool {
         let amount = |text: &str| Quantity::parse(text);
         match self.shape() {
@@ -18,10 +18,10 @@ impl PodKey {
         }
     }
 
-    /// Whether what is declared is so beneath. Lines that somebody added there are nobody's concern, and what is not declared is as it likes.
+    /// Returns whether the actual value satisfies the declared one. Extra lines are ignored, and an undeclared field can have any value.
     pub fn is_followed(self, declared: Option<&str>, has: Option<&str>) -> bool {
         let lines = |text: Option<&str>| text.unwrap_or_default().lines().map(str::to_owned).collect::<BTreeSet<_>>();
-        // Of memory two amounts may be told, with a slash between.
+        // Memory can be two quantities separated by a slash.
         let same = |one: &str, other: &str| {
             let (one, other): (Vec<_>, Vec<_>) = (one.split('/').collect(), other.split('/').collect());
             one.len() == other.len() && one.into_iter().zip(other).all(|(one, other)| self.same(one, other))
@@ -33,7 +33,7 @@ impl PodKey {
         }
     }
 
-    /// Whether an amount is more than another one; where either is not known, it may be.
+    /// Returns whether quantity `one` exceeds `other`. A known quantity counts as exceeding an unknown one.
     pub fn is_more(self, one: Option<&str>, other: Option<&str>) -> bool {
         match (one.and_then(Quantity::parse), other.and_then(Quantity::parse)) {
             (Some(one), Some(other)) => one > other,
@@ -41,7 +41,7 @@ impl PodKey {
         }
     }
 
-    /// The value in its plain form, or what is wrong with it.
+    /// Validates and normalises the input.
     pub(super) fn check(self, home: PodHome, typed: &str) -> Result<String, FieldFault> {
         match self.shape() {
             PodShape::Quantity => self.check_amount(home, typed.trim()),
@@ -60,7 +60,7 @@ impl PodKey {
         match Quantity::parse(typed) {
             None => Err(FieldFault::NotAQuantity { value: typed.to_owned() }),
             Some(amount) if amount < at_least => Err(FieldFault::TooSmall { least: least.to_owned() }),
-            // Its operator reads memory with a binary unit and nothing else.
+            // The Stackable operator only parses memory with a binary unit.
             Some(_) if (home, self) == (PodHome::Stackable, PodKey::Memory) => Ok(stackable::memory(typed)),
             Some(_) => Ok(plain_amount(typed)),
         }
@@ -76,13 +76,12 @@ fn check_heap(typed: &str) -> Result<String, FieldFault> {
     }
 }
 
-/// Whether the heap leaves room below the memory limit; where either is not known, nobody can say.
+/// Checks that the heap leaves enough of the memory limit free. Passes if either is unknown.
 pub(super) fn check_room(memory: Option<&str>, heap_mb: Option<&str>) -> Result<(), FieldFault> {
     let known = memory.and_then(Quantity::parse).zip(heap_mb.and_then(|heap_mb| heap_mb.parse().ok()));
     known.map_or(Ok(()), |(memory, heap_mb)| heap_fits(heap_mb, memory))
 }
 
-/// The fault of a field whose value is needed.
 pub(super) const fn needed() -> FieldFault {
     FieldFault::Pod(PodFault::Needed)
 }

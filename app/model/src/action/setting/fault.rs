@@ -1,23 +1,33 @@
-//! What can be wrong with a value. The words for it stand in the catalogue.
+//! Validation errors of settings. Their messages are in the catalogue.
 
 use serde::{Deserialize, Serialize};
 
-/// What is wrong.
+/// The reason that a setting's value is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SettingFault {
-    /// Members do not start without it.
+    /// Members can't start without a value.
     Needed,
     /// Not a whole number.
-    NotANumber { value: String },
-    /// Out of what is taken.
-    OutOfBounds { least: u32, most: u32 },
-    /// Not a command of four letters.
-    NotACommand { value: String },
-    /// None of the few words that are taken.
-    NotOneOf { words: Vec<String> },
-    /// The panel and the probes ask these.
-    MustKeep { commands: Vec<String> },
-    /// Whoever runs the ensemble does not pass it on.
+    NotANumber {
+        value: String,
+    },
+    OutOfBounds {
+        least: u32,
+        most: u32,
+    },
+    /// Not a four-letter command.
+    NotACommand {
+        value: String,
+    },
+    /// Not one of the allowed values.
+    NotOneOf {
+        words: Vec<String>,
+    },
+    /// Menagerie and the probes need these commands.
+    MustKeep {
+        commands: Vec<String>,
+    },
+    /// The ensemble's owner doesn't pass the setting on.
     Ignored,
 }

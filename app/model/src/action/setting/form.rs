@@ -1,17 +1,18 @@
-//! What a person types, and the checked changes that follow from it. What is left out stays as it is; what is emptied goes back to its default.
+//! The settings form and the validated changes derived from it.
+//!
+//! Omitted settings stay unchanged. An empty value restores the default.
 
 use serde::{Deserialize, Serialize};
 
 use super::{SettingChange, SettingFault, SettingKey, SettingsHome, Values};
 use crate::action::create::{CreateFault, Field, FieldFault};
 
-/// The form as typed. It travels in the URL: it holds no secret.
+/// The raw form input. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ConfigureForm {
-    /// What was typed, setting by setting.
     #[serde(default)]
     pub typed: Vec<TypedSetting>,
-    /// `yes` where members shall not be restarted for it.
+    /// `yes` to apply the change without restarting the members.
     #[serde(default)]
     pub later: String,
     /// `yes` to see the review page.
@@ -19,17 +20,16 @@ pub struct ConfigureForm {
     pub review: String,
 }
 
-/// One field as typed.
+/// The raw input for one setting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct TypedSetting {
-    /// The setting.
     pub key: SettingKey,
-    /// What was typed; empty for the default.
+    /// Empty for the default.
     pub value: String,
 }
 
 impl ConfigureForm {
-    /// The form from an address or a body; names that are none of a setting mean nothing.
+    /// Parses the pairs of a query string or form body. Ignores unknown names.
     pub fn from_pairs(pairs: Vec<(String, String)>) -> Self {
         let mut form = Self::default();
         for (name, value) in pairs {
@@ -43,34 +43,33 @@ impl ConfigureForm {
         form
     }
 
-    /// The form that asks for just these changes.
+    /// Builds the form that requests exactly these changes.
     pub fn of(changes: &[SettingChange], later: bool) -> Self {
         let typed = |change: &SettingChange| TypedSetting { key: change.key, value: change.after.clone().unwrap_or_default() };
         Self { typed: changes.iter().map(typed).collect(), later: yes(later), review: yes(true) }
     }
 
-    /// Every field with its value, in the order of the table.
+    /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let typed = self.typed.iter().map(|typed| (typed.key.key(), typed.value.clone()));
         typed.chain([("later", self.later.clone()), ("review", self.review.clone())]).collect()
     }
 
-    /// Whether the review is asked for.
+    /// Returns whether the user requested the review.
     pub fn is_review(&self) -> bool {
         self.review == "yes"
     }
 
-    /// Whether members are left alone.
     pub fn is_later(&self) -> bool {
         self.later == "yes"
     }
 
-    /// What was typed for a setting.
+    /// Returns the last input for `key`.
     pub fn value(&self, key: SettingKey) -> Option<&str> {
         self.typed.iter().rev().find(|typed| typed.key == key).map(|typed| typed.value.as_str())
     }
 
-    /// The changes that follow, or everything that is wrong.
+    /// Returns the requested changes, or all validation errors.
     pub fn changes(&self, home: SettingsHome, present: &Values) -> Result<Vec<SettingChange>, Vec<CreateFault>> {
         let (mut changes, mut faults) = (Vec::new(), Vec::new());
         for key in SettingKey::ALL {
@@ -86,7 +85,7 @@ impl ConfigureForm {
     }
 }
 
-/// What a setting shall be. A value that is there already is nobody's fault now, whatever it is.
+/// Returns the setting's new value. An unchanged value is accepted without validation.
 fn after(home: SettingsHome, key: SettingKey, typed: &str, before: Option<&String>) -> Result<Option<String>, SettingFault> {
     let same = before.map_or_else(String::new, |before| key.tidy(before));
     if key.tidy(typed) == same {
@@ -98,7 +97,7 @@ fn after(home: SettingsHome, key: SettingKey, typed: &str, before: Option<&Strin
     match typed.trim() {
         "" if key == SettingKey::Whitelist => key.check("", (0, 0)).map(Some),
         "" if home.default(key).is_none() => Err(SettingFault::Needed),
-        // An operator is told the default itself, which stands there already.
+        // An operator gets the default explicitly, and it already has that value.
         "" if home != SettingsHome::ConfigMap && home.default(key) == Some(same.as_str()) => Ok(Some(same)),
         "" => Ok(None),
         typed => key.check(typed, home.bounds(key).unwrap_or_default()).map(Some),

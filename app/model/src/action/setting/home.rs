@@ -1,4 +1,4 @@
-//! Where the settings of an ensemble stand, by who runs it: the object, the field of each setting in it, and what counts while one is not set.
+//! Where each driver stores the settings: the object, the field of each setting, and its default.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,11 +8,11 @@ use crate::{
     ensemble::driver::{DriverKind, Layout},
 };
 
-/// Who keeps the settings.
+/// The kind of object that stores the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SettingsHome {
-    /// The ConfigMap that this panel made; its members read it at each start.
+    /// The ConfigMap that Menagerie created. Members read it at every start.
     ConfigMap,
     /// `spec.config` of pravega's `ZookeeperCluster`; its operator writes the ConfigMap and restarts nothing.
     Pravega,
@@ -20,19 +20,17 @@ pub enum SettingsHome {
     OpenSaola,
 }
 
-/// The object that keeps the settings of an ensemble.
+/// The object that stores an ensemble's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettingsObject {
-    /// Who keeps them.
     pub home: SettingsHome,
-    /// The object's name.
     pub name: String,
-    /// The ConfigMap that members read, which the operator writes; the object itself where the panel made it.
+    /// The ConfigMap that members read. The operator writes it, or it is the object itself if Menagerie created that.
     pub config_map: String,
 }
 
 impl SettingsHome {
-    /// Who keeps the settings of such an ensemble; `None` where this panel does not change them.
+    /// Returns `None` if Menagerie can't change the settings of such an ensemble.
     pub fn of(driver: DriverKind, layout: Layout) -> Option<Self> {
         match (driver, layout) {
             (DriverKind::StatefulSet, Layout::Menagerie) => Some(Self::ConfigMap),
@@ -42,17 +40,20 @@ impl SettingsHome {
         }
     }
 
-    /// Whether the setting is one of such an ensemble at all. Members that this panel makes need their ports on all addresses, and check every ACL.
+    /// Returns whether the setting applies to such an ensemble. Members that Menagerie creates must listen on all addresses and always
+    /// check ACLs.
     pub const fn has(self, key: K) -> bool {
         !matches!((self, key), (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps))
     }
 
-    /// The setting's field; `None` where it is not passed on. Pravega's operator writes its own list of commands, after everything else.
+    /// Returns the setting's field name, or `None` if the owner doesn't pass it on.
+    ///
+    /// The pravega operator writes its own command whitelist after everything else.
     pub const fn field(self, key: K) -> Option<&'static str> {
         match (self, key) {
             (Self::ConfigMap, K::SkipAcl | K::ListenOnAllIps) => None,
             (Self::ConfigMap, key) => Some(key.key()),
-            // Pravega's operator always writes `yes`; the one of the package takes either.
+            // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator accepts either value.
             (_, K::Whitelist) | (Self::Pravega, K::SkipAcl) => None,
             (_, K::TickTime | K::InitLimit | K::SyncLimit | K::SkipAcl | K::ListenOnAllIps) => Some(key.key()),
             (_, K::SnapRetainCount) => Some("autoPurgeSnapRetainCount"),
@@ -63,7 +64,7 @@ impl SettingsHome {
         }
     }
 
-    /// The keys that lead to the fields.
+    /// Returns the path to the settings within the object.
     pub const fn path(self) -> &'static [&'static str] {
         match self {
             Self::ConfigMap => &["data", "zoo.cfg"],
@@ -72,7 +73,7 @@ impl SettingsHome {
         }
     }
 
-    /// What counts while it is not set: operators and packages have defaults of their own.
+    /// Returns the value that applies if the setting is unset. Operators and packages have their own defaults.
     pub const fn default(self, key: K) -> Option<&'static str> {
         match (self, key) {
             (Self::ConfigMap, key) => key.setting().default,
@@ -88,14 +89,14 @@ impl SettingsHome {
         }
     }
 
-    /// The least and the most that is taken; `None` for text. An operator reads 0 as not set.
+    /// Returns the minimum and maximum, or `None` for text. Operators treat 0 as unset.
     pub fn bounds(self, key: K) -> Option<(u32, u32)> {
         let (least, most) = key.setting().bounds;
         let least = if self == Self::ConfigMap { least } else { least.max(1) };
         (most > 0).then_some((least, most))
     }
 
-    /// The object's kind.
+    /// Returns the Kubernetes kind of the object.
     pub const fn kind(self) -> &'static str {
         match self {
             Self::ConfigMap => "ConfigMap",
@@ -104,7 +105,7 @@ impl SettingsHome {
         }
     }
 
-    /// A line that sets a value there; what is in `zoo.cfg` is written as it stands in it.
+    /// Formats an assignment: `key=value` for `zoo.cfg`, otherwise `path.field: value`.
     pub fn line(self, key: K, value: &str) -> String {
         match (self, self.field(key)) {
             (Self::ConfigMap, _) | (_, None) => format!("{}={value}", key.key()),
@@ -114,7 +115,7 @@ impl SettingsHome {
 }
 
 impl SettingsObject {
-    /// Where the settings of an ensemble stand; `None` where this panel does not change them.
+    /// Finds the object that stores the ensemble's settings. Returns `None` if Menagerie can't change them.
     pub fn of(status: &EnsembleStatus, stateful_set: &str) -> Option<Self> {
         let home = SettingsHome::of(status.driver, status.layout)?;
         let named = |kind: &str| status.chain.iter().find(|layer| layer.kind == kind).map(|layer| layer.name.clone());
@@ -123,7 +124,7 @@ impl SettingsObject {
                 let name = format!("{stateful_set}-start");
                 Self { home, config_map: name.clone(), name }
             }
-            // The operator makes its cluster's ConfigMap under the cluster's name.
+            // The operator names the ConfigMap after the `ZookeeperCluster`.
             SettingsHome::Pravega | SettingsHome::OpenSaola => Self {
                 home,
                 name: named(home.kind())?,
@@ -132,7 +133,7 @@ impl SettingsObject {
         })
     }
 
-    /// Its kind and name, for people.
+    /// Returns the kind and name for display.
     pub fn title(&self) -> String {
         format!("{} {}", self.home.kind(), self.name)
     }

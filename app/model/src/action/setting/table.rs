@@ -1,8 +1,8 @@
-//! The one table of settings: key in `zoo.cfg`, unit, bounds and ZooKeeper's own default (3.9).
+//! The table of settings: key in `zoo.cfg`, unit, bounds and the default in ZooKeeper 3.9.
 
 use serde::{Deserialize, Serialize};
 
-/// A setting. Its word is its key in `zoo.cfg`.
+/// A ZooKeeper setting, serialised as its key in `zoo.cfg`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum SettingKey {
     #[serde(rename = "tickTime")]
@@ -33,7 +33,7 @@ pub enum SettingKey {
     ListenOnAllIps,
 }
 
-/// What a setting counts.
+/// The unit or type of a setting's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SettingUnit {
@@ -45,7 +45,7 @@ pub enum SettingUnit {
     Hours,
     Requests,
     Kibibytes,
-    /// Commands of four letters, with commas between.
+    /// Comma-separated four-letter commands.
     Commands,
     /// `yes` or `no`.
     YesOrNo,
@@ -54,7 +54,7 @@ pub enum SettingUnit {
 }
 
 impl SettingUnit {
-    /// The words that are taken; none where it is not one of a few words.
+    /// Returns the allowed values. Empty unless the setting is an enumeration.
     pub const fn words(self) -> &'static [&'static str] {
         match self {
             SettingUnit::YesOrNo => &["yes", "no"],
@@ -64,18 +64,16 @@ impl SettingUnit {
     }
 }
 
-/// What there is to know of a setting.
+/// The definition of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The setting.
     pub key: SettingKey,
-    /// Its key in `zoo.cfg`.
+    /// The key in `zoo.cfg`.
     pub name: &'static str,
-    /// What it counts.
     pub unit: SettingUnit,
-    /// The least and the most that is taken; both 0 for text.
+    /// The minimum and maximum. Both are 0 for text.
     pub bounds: (u32, u32),
-    /// ZooKeeper's default; `None` where members do not start without a value.
+    /// ZooKeeper's default. `None` if members can't start without a value.
     pub default: Option<&'static str>,
 }
 
@@ -86,7 +84,7 @@ const fn number(key: SettingKey, name: &'static str, unit: SettingUnit, bounds: 
 use SettingKey as K;
 use SettingUnit as U;
 
-/// Fewer than 500 transactions in `commitLogCount` and fewer than 3 kept snapshots are raised by ZooKeeper itself.
+/// ZooKeeper itself raises `commitLogCount` to at least 500 and `autopurge.snapRetainCount` to at least 3.
 const TABLE: [Setting; 13] = [
     number(K::TickTime, "tickTime", U::Milliseconds, (100, 60_000), Some("3000")),
     number(K::InitLimit, "initLimit", U::Ticks, (1, 1_000), None),
@@ -104,7 +102,7 @@ const TABLE: [Setting; 13] = [
 ];
 
 impl SettingKey {
-    /// All of them, in the order of the form.
+    /// All settings, in form order.
     pub const ALL: [SettingKey; 13] = [
         K::TickTime,
         K::InitLimit,
@@ -121,17 +119,16 @@ impl SettingKey {
         K::ListenOnAllIps,
     ];
 
-    /// What there is to know of it.
+    /// Returns the setting's definition.
     pub const fn setting(self) -> &'static Setting {
         &TABLE[self as usize]
     }
 
-    /// Its key in `zoo.cfg`.
+    /// Returns the key in `zoo.cfg`.
     pub const fn key(self) -> &'static str {
         self.setting().name
     }
 
-    /// The setting with that key.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|setting| setting.key() == key)
     }

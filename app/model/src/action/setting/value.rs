@@ -1,14 +1,14 @@
-//! What a value must be, and its plain form. Nothing but digits, letters, commas and a star passes: values go into files and templates.
+//! Validates and normalises setting values. Only digits, letters, commas and `*` are allowed, because values are written into files and
+//! templates.
 
 use super::{SettingFault, SettingKey};
 
-/// Commands that the panel and the probes ask.
+/// The commands that Menagerie and the probes use.
 const ASKED: [&str; 3] = ["srvr", "mntr", "ruok"];
-/// Every command of ZooKeeper at once.
 const EVERY: &str = "*";
 
 impl SettingKey {
-    /// A value in its plain form: two of one form mean the same.
+    /// Normalises a value, so that equivalent values compare equal.
     pub fn tidy(self, value: &str) -> String {
         match self {
             SettingKey::Whitelist => commands(value).collect::<Vec<_>>().join(","),
@@ -16,7 +16,7 @@ impl SettingKey {
         }
     }
 
-    /// The value in its plain form, or what is wrong with it. Nothing but digits, letters, commas and a star passes.
+    /// Validates and normalises a value.
     pub fn check(self, value: &str, bounds: (u32, u32)) -> Result<String, SettingFault> {
         if self == SettingKey::Whitelist {
             return check_commands(value);

@@ -1,14 +1,16 @@
-//! The text of a `zoo.cfg`: what it sets, and the same text with other values. Java reads it as properties: of two lines of one key the last
-//! one counts, `=` and `:` part key from value, and lines that begin with `#` or `!` say nothing.
+//! Reads and edits the text of a `zoo.cfg`.
+//!
+//! The format is Java properties: the last line with a key wins, `=` or `:` separates key and value, and lines that start with `#` or `!`
+//! are comments.
 
 use super::{SettingKey, Values};
 
-/// What the text sets of the settings that are known here.
+/// Returns the values of the known settings in `text`.
 pub fn read(text: &str) -> Values {
     text.lines().filter_map(known).map(|(key, value)| (key, value.to_owned())).collect()
 }
 
-/// The text with a setting at another value, or without it. Every other line stays as it is.
+/// Sets or removes one setting, leaving all other lines unchanged.
 pub fn set(text: &str, key: SettingKey, value: Option<&str>) -> String {
     let is_its = |line: &&str| known(line).is_some_and(|(found, _)| found == key);
     let written = value.map(|value| format!("{}={value}", key.key()));

@@ -1,9 +1,9 @@
-//! A finding's kind as a word: for what is stored, for addresses and for programs. Words that were told once stay.
+//! The key of each kind of finding, used in storage, URLs and the API. A released key must not change.
 
 use super::Finding;
 
 impl Finding {
-    /// The word.
+    /// Returns the key of this kind of finding.
     pub const fn kind(&self) -> &'static str {
         match self {
             Finding::MemberDown { .. } => "member_down",
@@ -54,7 +54,8 @@ impl Finding {
         }
     }
 
-    /// Whether it can be accepted: what is so by choice or has to wait. What costs members, data or clients cannot.
+    /// Returns whether a user can accept the finding as deliberate or postponed. Findings that cost members, data or clients can't be
+    /// accepted.
     pub const fn can_be_accepted(&self) -> bool {
         matches!(
             self,

@@ -1,9 +1,9 @@
-//! What must not be begun while a state lasts.
+//! The actions that each operator problem blocks.
 
 use super::OwnerTrouble;
 
 impl OwnerTrouble {
-    /// Whether a change of size must not be written while it lasts, however short it has lasted.
+    /// Returns whether scaling is blocked, however briefly the problem has existed.
     pub const fn blocks_size(&self) -> bool {
         !matches!(
             self,
@@ -15,12 +15,12 @@ impl OwnerTrouble {
         )
     }
 
-    /// Whether another image must not be written while it lasts: the operator would act on it half, or on nothing any more.
+    /// Returns whether an image change is blocked, because the operator would apply it only partly or stop reconciling.
     pub const fn blocks_upgrade(&self) -> bool {
         self.blocks_size()
     }
 
-    /// Whether no settings may be written while it lasts: nobody would pass them on, or more than the settings would change.
+    /// Returns whether a settings change is blocked, because it wouldn't be applied or would change more than the settings.
     pub const fn blocks_settings(&self) -> bool {
         self.blocks_restart()
             || matches!(
@@ -34,22 +34,22 @@ impl OwnerTrouble {
             )
     }
 
-    /// Whether no order for a stop or a start may be written while it lasts: nobody would carry it out.
+    /// Returns whether stop and start are blocked, because the operator wouldn't perform them.
     pub const fn blocks_stop(&self) -> bool {
         matches!(self, OwnerTrouble::Paused { .. } | OwnerTrouble::DeletionHangs { .. } | OwnerTrouble::NobodyActs { .. })
     }
 
-    /// Whether its object must not be deleted while it lasts: its finalizer could wait for ever.
+    /// Returns whether deletion is blocked, because the finalizer could wait forever.
     pub const fn blocks_deletion(&self) -> bool {
         matches!(self, OwnerTrouble::PackageGone { .. })
     }
 
-    /// Whether its operator must not be told to restart the members while it lasts: it would act half, or not at all.
+    /// Returns whether a restart by the operator is blocked, because it would happen only partly or not at all.
     pub const fn blocks_trigger(&self) -> bool {
         self.blocks_size()
     }
 
-    /// Whether members must not be restarted while it lasts.
+    /// Returns whether any restart of members is blocked.
     pub const fn blocks_restart(&self) -> bool {
         matches!(self, OwnerTrouble::Upgrading { .. } | OwnerTrouble::DeletionHangs { .. } | OwnerTrouble::Stopped { .. })
     }

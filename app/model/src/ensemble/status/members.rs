@@ -1,23 +1,25 @@
-//! Which of its members stands out: the one that leads, one that is wanted no more, the one whose data differs from all others'.
+//! Identifies particular members: the leader, members that were scaled away, and the one whose data has diverged.
 
 use super::EnsembleStatus;
 use crate::{Member, MyId, ensemble::finding::Finding};
 
 impl EnsembleStatus {
-    /// The leader; none while two say they lead.
+    /// Returns the leader, or `None` while several members claim to lead.
     pub fn single_leader(&self) -> Option<MyId> {
         let two = self.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
         let member = self.leader.and_then(|index| self.members.get(usize::from(index)));
         member.filter(|_| !two).map(|member| member.myid)
     }
 
-    /// Whether a member has no pod and its StatefulSet wants none: somebody wrote a smaller number beside the panel, or an operator left a vote behind.
+    /// Returns whether the member has no pod and is beyond the desired size. Either the ensemble was scaled down outside Menagerie, or an
+    /// operator left a voter in the configuration.
     pub fn is_unwanted(&self, member: &Member) -> bool {
         member.facts.is_none() && u16::from(member.myid) > self.replicas
     }
 
-    /// The voter that has other data than all others, who hold a quorum without it. Data is compared with the leader's, so that a leader is alone where
-    /// every other voter differs from it in the same way.
+    /// Returns the only voter whose data differs, if the others form a quorum without it.
+    ///
+    /// Data is compared with the leader's, so the leader is the outlier if every other voter differs from it in the same way.
     pub fn odd_one(&self) -> Option<MyId> {
         self.voters(|_| true).into_iter().find(|myid| self.differs_alone(*myid) && self.holds_without(*myid))
     }

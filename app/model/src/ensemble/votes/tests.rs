@@ -51,7 +51,7 @@ fn what_has_no_weight_has_no_say() {
     assert!(!Votes::default().hold(&[1]) && !Votes::equal([]).hold(&[]));
 }
 
-/// ZooKeeper's own way of counting, step by step as `QuorumHierarchical.containsQuorum` goes about it.
+/// Follows ZooKeeper's `QuorumHierarchical.containsQuorum` step by step, as a reference.
 fn contains_quorum(groups: &[Vec<(MyId, u64)>], set: &[MyId]) -> bool {
     let mut server_group = HashMap::new();
     let mut group_weight: HashMap<usize, u64> = HashMap::new();
@@ -71,7 +71,8 @@ fn subsets(of: &[MyId]) -> impl Iterator<Item = Vec<MyId>> {
     (0..1_u32 << of.len()).map(|bits| of.iter().enumerate().filter(|(i, _)| bits >> i & 1 == 1).map(|(_, myid)| *myid).collect())
 }
 
-/// Six servers with weights from 0 to 5 in one to three groups: every set of them against ZooKeeper's way, and every loss tried.
+/// Puts six servers with weights from 0 to 5 in one to three groups, then checks every subset and every combination of failures against the
+/// reference.
 #[test]
 fn every_set_counts_as_zookeeper_counts_it_and_every_loss_was_tried() {
     let servers: Vec<MyId> = (1..=6).collect();

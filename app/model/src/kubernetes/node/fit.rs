@@ -1,4 +1,4 @@
-//! How many nodes could take a pod, and what speaks against each of the others: the first thing, in the order in which a person would change it.
+//! Counts the nodes that can run a pod. For each other node, reports the first reason in the order that a user would fix them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,53 +7,59 @@ use serde::{Deserialize, Serialize};
 use super::{CORDONED, Node, NodeTerms, PodAsks, Taint};
 use crate::kubernetes::{pod::TolerationEffect, quantity::Quantity};
 
-/// Kubernetes' own taints of nodes that are not ready.
+/// The built-in taints of nodes that aren't ready.
 const NOT_READY: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
-/// Labels of nodes that are of a pool, as Karpenter and the platforms of Google, Amazon and Microsoft set them.
+/// The node pool labels of Karpenter, GKE, EKS and AKS.
 const OF_POOLS: [&str; 4] =
     ["karpenter.sh/nodepool", "cloud.google.com/gke-nodepool", "eks.amazonaws.com/nodegroup", "kubernetes.azure.com/agentpool"];
 
-/// Why a node could not take a pod.
+/// The reason that a node can't run a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Misfit {
-    /// A volume of the pod cannot be reached from there.
+    /// One of the pod's volumes isn't accessible from the node.
     Volume,
-    /// The template binds its pods to other nodes.
+    /// The template's node affinity excludes the node.
     Affinity,
-    /// Another member runs there, or in its zone, and the two must be apart.
+    /// Anti-affinity is required, and another member runs on the node or in its zone.
     Taken,
-    /// It lacks a label, told as `key=value`.
-    Label { pair: String },
-    /// It has a taint that the pod does not tolerate, told as kubectl writes it.
-    Taint { taint: String },
-    /// It has less CPU for pods than is requested.
-    Cpu { asked: String },
-    /// It has less memory for pods than is requested.
-    Memory { asked: String },
-    /// Somebody cordoned it.
+    /// The node lacks a label, given as `key=value`.
+    Label {
+        pair: String,
+    },
+    /// The pod doesn't tolerate a taint, given in kubectl syntax.
+    Taint {
+        taint: String,
+    },
+    /// The request exceeds the allocatable CPU.
+    Cpu {
+        asked: String,
+    },
+    /// The request exceeds the allocatable memory.
+    Memory {
+        asked: String,
+    },
     Cordoned,
-    /// It is not ready.
     NotReady,
 }
 
-/// Which nodes of a cluster could take a pod, in counts.
+/// Counts of the nodes that can and can't run a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeFit {
-    /// All nodes.
+    /// Total number of nodes.
     pub nodes: u16,
-    /// Those that could take it.
+    /// Number of nodes that can run the pod.
     pub fit: u16,
-    /// The zones of those; `None` where one of them does not say in which it is.
+    /// Number of zones among those nodes. `None` if any of them has no zone label.
     pub zones: Option<u16>,
-    /// Why the others could not, and how many each, most first.
+    /// The reasons for the other nodes with their counts, most frequent first.
     pub misfits: Vec<(Misfit, u16)>,
-    /// Whether nodes are of pools: an autoscaler may add one that could take what waits, so that nothing is certain.
+    /// Whether there are node pools, so that an autoscaler might add a suitable node. The result is then not definitive.
     pub may_grow: bool,
 }
 
 impl NodeFit {
-    /// Looks at every node.
+    /// Checks every node against the requirements.
     pub fn of(nodes: &[Node], asks: &PodAsks) -> Self {
         let mut misfits: BTreeMap<Misfit, u16> = BTreeMap::new();
         let mut zones: Option<BTreeSet<&String>> = Some(BTreeSet::new());
@@ -77,12 +83,12 @@ impl NodeFit {
         Self { nodes: count(nodes.len()), fit, zones: zones.map(|zones| count(zones.len())), misfits, may_grow }
     }
 
-    /// Whether a node could take it.
+    /// Returns whether `node` can run the pod.
     pub fn takes(node: &Node, asks: &PodAsks) -> bool {
         misfit(node, asks).is_none()
     }
 
-    /// How many pods that must be apart find a place: nodes, or zones where that is known.
+    /// Returns how many pods fit under required anti-affinity: one per node, or one per zone if the zones are known.
     pub fn places(&self, zones: bool) -> Option<u16> {
         if zones { self.zones } else { Some(self.fit) }
     }
@@ -112,7 +118,7 @@ fn told(taint: &Taint) -> Misfit {
     }
 }
 
-/// By the rules of the scheduler: a toleration that leaves something out tolerates all of it. What is only preferred repels nobody.
+/// Applies the scheduler's rules: an omitted toleration field matches anything, and `PreferNoSchedule` never excludes a node.
 fn repels(taint: &Taint, asks: &PodAsks) -> bool {
     let tolerates = asks.tolerations.iter().any(|toleration| {
         let key = toleration.key.as_ref().is_none_or(|key| *key == taint.key);
@@ -123,7 +129,7 @@ fn repels(taint: &Taint, asks: &PodAsks) -> bool {
     taint.effect != TolerationEffect::PreferNoSchedule && !tolerates
 }
 
-/// What is asked for, where it is certainly more than what is there.
+/// Returns the request if it definitely exceeds the allocatable amount.
 fn is_less(has: Option<&str>, asked: Option<&str>) -> Option<String> {
     let amounts = has.and_then(Quantity::parse).zip(asked.and_then(Quantity::parse));
     amounts.is_some_and(|(has, asked)| has < asked).then(|| asked.unwrap_or_default().to_owned())

@@ -1,34 +1,33 @@
-//! Which nodes are picked by node selector terms: where a volume can be reached from, and to which nodes a template binds its pods.
+//! Evaluates node selector terms, as used in the node affinity of volumes and pod templates.
 
 use super::Node;
 
 /// The label by which local volumes name their node.
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// Terms of which one must hold; without any, every node is picked.
+/// Alternative terms, one of which must match. An empty list matches every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeTerms(pub Vec<Vec<Requirement>>);
 
-/// What a node must have.
+/// A node selector requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Requirement {
     /// A label's key; `None` for the node's name.
     pub label: Option<String>,
-    /// Kubernetes' word: `In`, `NotIn`, `Exists`, `DoesNotExist`, `Gt` or `Lt`.
+    /// `In`, `NotIn`, `Exists`, `DoesNotExist`, `Gt` or `Lt`.
     pub operator: String,
-    /// What it is compared with.
     pub values: Vec<String>,
 }
 
 impl NodeTerms {
-    /// Whether they pick the node, by the rules of Kubernetes: a term that asks for nothing picks nothing.
+    /// Returns whether any term matches the node. As in Kubernetes, an empty term matches nothing.
     pub fn pick(&self, node: &Node) -> bool {
         self.0.is_empty() || self.0.iter().any(|term| !term.is_empty() && term.iter().all(|requirement| requirement.holds(node)))
     }
 }
 
 impl NodeTerms {
-    /// Whether they name single nodes, so that no node that is added later will ever be picked.
+    /// Returns whether the terms name individual nodes, so that a node added later can never match.
     pub fn name_nodes(&self) -> bool {
         let names = |asked: &Requirement| asked.operator == "In" && asked.label.as_deref().is_none_or(|label| label == HOSTNAME);
         !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(names))
@@ -36,7 +35,7 @@ impl NodeTerms {
 }
 
 impl Requirement {
-    /// What a later Kubernetes may ask is no reason against a node.
+    /// Returns whether the node meets the requirement. An unknown operator from a newer Kubernetes matches every node.
     fn holds(&self, node: &Node) -> bool {
         let value = match &self.label {
             Some(label) => node.labels.get(label),

@@ -1,29 +1,28 @@
-//! How members keep away from each other, as terms of a pod's anti-affinity.
+//! The supported anti-affinity rules and their topology keys.
 
-/// How members keep away from each other.
+/// How members are spread across nodes and zones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AntiAffinity {
-    /// They do not.
     Off,
-    /// On different nodes, and these in different zones, where there are as many.
+    /// Different nodes and different zones, if there are enough.
     Preferred,
-    /// On different nodes, where there are as many.
+    /// Different nodes, if there are enough.
     PreferredHostname,
-    /// In different zones, where there are as many.
+    /// Different zones, if there are enough.
     PreferredZone,
-    /// On different nodes, or they do not run.
+    /// Different nodes, or the pods aren't scheduled.
     RequiredHostname,
-    /// In different zones, or they do not run.
+    /// Different zones, or the pods aren't scheduled.
     RequiredZone,
 }
 
-/// The label of a node that tells nodes apart.
+/// The topology key for nodes.
 const HOSTNAME: &str = "kubernetes.io/hostname";
-/// The label of a node that tells zones apart.
+/// The topology key for zones.
 pub const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl AntiAffinity {
-    /// All of them, in the order of the form.
+    /// All rules, in form order.
     pub const ALL: [AntiAffinity; 6] = [
         AntiAffinity::Off,
         AntiAffinity::Preferred,
@@ -33,17 +32,16 @@ impl AntiAffinity {
         AntiAffinity::RequiredZone,
     ];
 
-    /// Its word.
+    /// Returns the key used in forms.
     pub const fn key(self) -> &'static str {
         ANTI_AFFINITIES[self as usize]
     }
 
-    /// The one with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.key() == key)
     }
 
-    /// Topology keys of terms that must hold, and of those that are only preferred, the strongest first.
+    /// Returns the topology keys of the required terms and of the preferred terms, highest weight first.
     pub const fn topologies(self) -> (&'static [&'static str], &'static [&'static str]) {
         match self {
             AntiAffinity::Off => (&[], &[]),
@@ -55,7 +53,7 @@ impl AntiAffinity {
         }
     }
 
-    /// Whether members must be apart, and then whether by zones or only by nodes.
+    /// Returns `Some(true)` if members require separate zones, `Some(false)` for separate nodes, and `None` if neither is required.
     pub const fn must_by_zones(self) -> Option<bool> {
         match self {
             AntiAffinity::RequiredHostname => Some(false),
@@ -64,12 +62,12 @@ impl AntiAffinity {
         }
     }
 
-    /// The one with these topology keys.
+    /// Returns the rule with exactly these topology keys.
     pub fn of(required: &[&str], preferred: &[&str]) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.topologies() == (required, preferred))
     }
 }
 
-/// Their words, in order.
+/// The keys of [`AntiAffinity`], in variant order.
 pub(super) const ANTI_AFFINITIES: [&str; 6] =
     ["off", "preferred", "preferred_hostname", "preferred_zone", "required_hostname", "required_zone"];

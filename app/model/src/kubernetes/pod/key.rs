@@ -1,4 +1,4 @@
-//! The one table of fields: the word of each, and the form that its values have.
+//! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,46 +8,41 @@ use super::anti_affinity::ANTI_AFFINITIES;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum PodKey {
-    /// CPU that is requested.
+    /// The CPU request.
     Cpu,
-    /// Memory that is requested, which is the limit, too.
+    /// The memory request, which is also the limit.
     Memory,
     /// The JVM's heap, in MiB.
     HeapMb,
-    /// Labels that a node must have.
     NodeSelector,
-    /// Taints of nodes that are tolerated.
     Tolerations,
-    /// How members keep away from each other.
     AntiAffinity,
-    /// Labels of the pods.
     Labels,
-    /// Annotations of the pods.
     Annotations,
-    /// How much servers log.
+    /// The servers' log level.
     LogLevel,
 }
 
-/// The form of a value.
+/// The format of a field's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PodShape {
     /// A Kubernetes quantity.
     Quantity,
     /// A whole number of MiB.
     Mebibytes,
-    /// `key=value`, one a line.
+    /// One `key=value` per line.
     Pairs,
-    /// A taint as kubectl writes it, one a line.
+    /// One taint per line, in kubectl syntax.
     Taints,
-    /// One of these words.
+    /// One of these values.
     OneOf(&'static [&'static str]),
 }
 
-/// What servers can be told to log, the least first.
+/// The supported log levels, least verbose first.
 pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
-    /// All of them, in the order of the form.
+    /// All fields, in form order.
     pub const ALL: [PodKey; 9] = [
         PodKey::Cpu,
         PodKey::Memory,
@@ -60,7 +55,7 @@ impl PodKey {
         PodKey::LogLevel,
     ];
 
-    /// Its word in forms and answers.
+    /// Returns the key used in forms and API responses.
     pub const fn key(self) -> &'static str {
         match self {
             PodKey::Cpu => "cpu",
@@ -75,12 +70,10 @@ impl PodKey {
         }
     }
 
-    /// The field with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|field| field.key() == key)
     }
 
-    /// The form of its values.
     pub const fn shape(self) -> PodShape {
         match self {
             PodKey::Cpu | PodKey::Memory => PodShape::Quantity,
@@ -92,7 +85,7 @@ impl PodKey {
         }
     }
 
-    /// Whether its value consists of lines, each for itself.
+    /// Returns whether the value consists of independent lines.
     pub const fn has_lines(self) -> bool {
         matches!(self.shape(), PodShape::Pairs | PodShape::Taints)
     }

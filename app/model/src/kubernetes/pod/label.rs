@@ -1,11 +1,10 @@
-//! Keys and values of labels, checked as Kubernetes checks them.
+//! Validates label keys and values by the Kubernetes rules.
 
-/// The longest part of a key and the longest value of a label.
+/// Maximum length of a key's segment and of a label value.
 const PART: usize = 63;
-/// The longest domain.
 const DOMAIN: usize = 253;
 
-/// A qualified name: `name`, or `domain/name`.
+/// Returns whether `key` is a valid `name` or `domain/name`.
 pub fn is_key(key: &str) -> bool {
     match key.split_once('/') {
         None => is_part(key),
@@ -13,7 +12,7 @@ pub fn is_key(key: &str) -> bool {
     }
 }
 
-/// A value of a label, which may be empty.
+/// Returns whether `value` is a valid label value, which can be empty.
 pub fn is_label_value(value: &str) -> bool {
     value.is_empty() || is_part(value)
 }

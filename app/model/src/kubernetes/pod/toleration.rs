@@ -1,11 +1,11 @@
-//! A toleration as a line, written as kubectl writes the taint: `key=value:NoSchedule`, `key:NoExecute`, `key`, or `*` for every taint; after a
-//! `NoExecute` perhaps ` for 300s`.
+//! The text form of a toleration, which follows kubectl's taint syntax: `key=value:NoSchedule`, `key:NoExecute`, `key`, or `*` for every
+//! taint. `NoExecute` can be followed by a duration, such as `for 300s`.
 
 use serde::{Deserialize, Serialize};
 
 use super::{is_key, is_label_value};
 
-/// What a taint does to pods that do not tolerate it.
+/// The effect of a taint on pods that don't tolerate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TolerationEffect {
     NoSchedule,
@@ -13,23 +13,22 @@ pub enum TolerationEffect {
     NoExecute,
 }
 
-/// One toleration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Toleration {
-    /// The taint's key; `None` for every one.
+    /// The taint's key; `None` for any.
     pub key: Option<String>,
     /// The taint's value; `None` for any.
     pub value: Option<String>,
-    /// Its effect; `None` for any.
+    /// The taint's effect; `None` for any.
     pub effect: Option<TolerationEffect>,
-    /// For so long, and then the pod is evicted.
+    /// How long the taint is tolerated before the pod is evicted.
     pub seconds: Option<i64>,
 }
 
 impl TolerationEffect {
     const ALL: [TolerationEffect; 3] = [TolerationEffect::NoSchedule, TolerationEffect::PreferNoSchedule, TolerationEffect::NoExecute];
 
-    /// As Kubernetes writes it.
+    /// Returns the name used by Kubernetes.
     pub const fn key(self) -> &'static str {
         match self {
             TolerationEffect::NoSchedule => "NoSchedule",
@@ -38,13 +37,12 @@ impl TolerationEffect {
         }
     }
 
-    /// The one that Kubernetes writes so.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|effect| effect.key() == key)
     }
 }
 
-/// The line.
+/// Formats the toleration in the syntax that [`Toleration::parse`] accepts.
 impl std::fmt::Display for Toleration {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(self.key.as_deref().unwrap_or("*"))?;
@@ -62,7 +60,7 @@ impl std::fmt::Display for Toleration {
 }
 
 impl Toleration {
-    /// Reads a line; `None` where it is none.
+    /// Parses one line. Returns `None` if it is invalid.
     pub fn parse(line: &str) -> Option<Self> {
         let (taint, seconds) = match line.trim().split_once(" for ") {
             None => (line.trim(), None),

@@ -1,13 +1,13 @@
-//! Planning a deed: what is written, and what stands in the way.
+//! Plans a package action: its writes and its blocker.
 
 use super::{PackageDeed, PackageObstacle, PackagePlan, PackageWrite};
 use crate::package::{ClusterPackages, PackageRow, PackageState};
 
 impl PackagePlan {
-    /// The plan of a deed, from what is known of all packages of the cluster and from the version of the Secret that was just seen.
+    /// Plans an action from the cluster's packages and the resource version of the Secret that was just read.
     pub fn of(all: &ClusterPackages, row: &PackageRow, deed: PackageDeed, seen: String) -> Self {
         let serving = all.packages.iter().find(|other| other.state == PackageState::Enabled && other.name != row.name);
-        // Who serves now needs no heir.
+        // No fallback is needed while another package is enabled.
         let heir = if serving.is_none() { heir(all, row) } else { None };
         let install = |row: &PackageRow| annotate(row, "install");
         let others = all.packages.iter().filter(|other| other.is_retried && other.name != row.name).map(take_back);
@@ -15,7 +15,7 @@ impl PackagePlan {
             PackageDeed::Enable => others.chain([install(row)]).collect(),
             PackageDeed::Disable => vec![annotate(row, "uninstall")],
             PackageDeed::Remove => vec![delete(row)],
-            // Those who name it need its Secret, whatever became of its install.
+            // The package's users need its Secret even though the install failed.
             PackageDeed::Heal => {
                 let away = if users(row).is_empty() { delete(row) } else { take_back(row) };
                 [away].into_iter().chain(others).chain(heir.map(install)).collect()
@@ -47,7 +47,7 @@ fn delete(row: &PackageRow) -> PackageWrite {
     PackageWrite::Delete { secret: row.name.clone() }
 }
 
-/// Who still needs a package is asked before anybody else would notice: its Secret has no finalizer.
+/// Returns the blocker, if any. Users must be checked here, because the Secret has no finalizer to protect them.
 fn obstacle(row: &PackageRow, deed: PackageDeed, is_stuck: bool) -> Option<PackageObstacle> {
     let (by, takes_secret) = (users(row), matches!(deed, PackageDeed::Disable | PackageDeed::Remove));
     if !deed.suits(row.state) {
@@ -65,7 +65,7 @@ fn users(row: &PackageRow) -> Vec<String> {
     row.users.iter().map(|user| format!("{}/{}", user.namespace, user.name)).chain(row.operators.clone()).collect()
 }
 
-/// The package that served before: the last that an install took away. Where that is not known, the one that most ensembles name, the newest of those.
+/// Finds the previous package: the one that an install replaced most recently. If unknown, picks the most used, then the newest.
 fn heir<'a>(all: &'a ClusterPackages, row: &PackageRow) -> Option<&'a PackageRow> {
     let others = all.packages.iter().filter(|other| other.state == PackageState::Disabled && other.name != row.name);
     others.max_by_key(|other| (other.replaced, other.users.len(), numbers(&other.version)))

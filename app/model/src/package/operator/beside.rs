@@ -1,15 +1,15 @@
-//! Operators that would act in the same namespaces: each carries out what is declared there, and neither knows of the other.
+//! Detects operators that would watch the same namespaces. Both would reconcile the same objects, unaware of each other.
 
 use serde::{Deserialize, Serialize};
 
 use super::{OperatorFacts, OperatorRow, OperatorSpec, watched};
 
-/// An operator that acts already where a new one would.
+/// An existing operator that overlaps with a new one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActsToo {
     /// `namespace/name`.
     pub operator: String,
-    /// Where both would act; none for all namespaces.
+    /// The namespaces that both would watch. Empty means all.
     pub namespaces: Vec<String>,
     /// Whether its pods run in the same namespace. Operators there share one lock whatever they watch, so only one of them acts.
     #[serde(default)]
@@ -17,7 +17,9 @@ pub struct ActsToo {
 }
 
 impl OperatorFacts {
-    /// Those that act where a new one would. No obstacle: an operator is only replaced by making the next one first.
+    /// Returns the operators that overlap with a new one.
+    ///
+    /// An overlap doesn't block, because the only way to replace an operator is to create its successor first.
     pub(super) fn beside(&self, spec: &OperatorSpec) -> Vec<ActsToo> {
         let wanted = watched(spec.watch.as_deref().unwrap_or_default());
         let there = self.operators.iter().filter(|row| !row.is_leaving);
@@ -30,7 +32,7 @@ impl OperatorFacts {
     }
 }
 
-/// The namespaces that both lists name, where none means all; `None` where they have none in common.
+/// Intersects two namespace lists, where an empty list means all. Returns `None` if they are disjoint.
 fn both(one: &[String], other: &[String]) -> Option<Vec<String>> {
     match (one, other) {
         ([], same) | (same, []) => Some(same.to_vec()),

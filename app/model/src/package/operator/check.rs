@@ -1,5 +1,7 @@
-//! A new operator: what a person types, and the checked wish that follows. The package's templates paste these values as they are, and the platform
-//! checks none of them: without a registry it made an image of somebody else's.
+//! Validation of the form for a new operator.
+//!
+//! The package's templates insert these values verbatim, and OpenSaola checks none of them. An empty registry, for example, results in a
+//! third party's image.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,26 +11,26 @@ use crate::{
     name::{LabelFault, check_label},
 };
 
-/// `-zookeeper-operator` is put behind the name of its service account, and a hash behind those of its pods.
+/// Leaves space for suffixes: `-zookeeper-operator` on the service account, and a hash on the pods.
 const NAME_LIMIT: u8 = 40;
 const LABEL_LIMIT: u8 = 63;
 const REPOSITORY_LIMIT: u16 = 200;
 
-/// The form as typed, kept whole so that nothing is lost when something is wrong. It travels in the URL: it holds no secret.
+/// The raw form input, retained so that it survives a validation error. It is passed in the URL and holds no secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OperatorForm {
     pub cluster: String,
-    /// One that is there.
+    /// An existing namespace.
     pub namespace: String,
     pub name: String,
-    /// The word of a topology.
+    /// The key of a `Topology`.
     pub topology: String,
     /// The registry of the operator's image, with its port.
     pub repository: String,
-    /// The project in it.
+    /// The project within the registry.
     pub project: String,
-    /// The namespaces whose ensembles it runs, with commas between; empty for all.
+    /// Comma-separated namespaces to watch. Empty means all.
     pub watch: String,
     /// `yes` to see the review.
     pub review: String,
@@ -50,7 +52,7 @@ impl Default for OperatorForm {
     }
 }
 
-/// A checked form.
+/// A validated `OperatorForm`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorSpec {
     pub namespace: String,
@@ -58,11 +60,11 @@ pub struct OperatorSpec {
     pub topology: Topology,
     pub repository: String,
     pub project: String,
-    /// Its namespaces, with commas between; `None` for all of them.
+    /// Comma-separated namespaces to watch. `None` means all.
     pub watch: Option<String>,
 }
 
-/// The wish, or everything that is wrong, in the order of the form.
+/// Validates the form. On failure, returns all errors in field order.
 pub fn check(form: &OperatorForm, namespaces: &[String]) -> Result<OperatorSpec, Vec<CreateFault>> {
     let mut faults = Vec::new();
     let mut note = |field, checked: Result<(), FieldFault>| faults.extend(checked.err().map(|fault| CreateFault { field, fault }));
@@ -88,14 +90,14 @@ fn typed(text: &str) -> Result<(), FieldFault> {
     if text.is_empty() { Err(FieldFault::Missing) } else { Ok(()) }
 }
 
-/// A namespace is not made for an operator: its image's pull secret has to stand there before.
+/// Checks that the namespace exists. It is never created for an operator, because the image pull secret must already be in it.
 fn offered(namespace: &str, namespaces: &[String]) -> Result<(), FieldFault> {
     check_label(namespace, LABEL_LIMIT).map_err(FieldFault::Label)?;
     let is_there = namespaces.iter().any(|known| known == namespace);
     if is_there { Ok(()) } else { Err(FieldFault::NotOffered { value: namespace.to_owned() }) }
 }
 
-/// A name that is left out between two commas would be all namespaces.
+/// Checks one entry of the watch list. An empty entry is rejected, because it would mean all namespaces.
 fn watchable(namespace: &str, namespaces: &[String]) -> Result<(), FieldFault> {
     typed(namespace).and_then(|()| offered(namespace, namespaces))
 }
@@ -116,14 +118,14 @@ fn part_of_an_image(text: &str, is: impl Fn(&str) -> bool) -> Result<(), FieldFa
     if is(text) { Ok(()) } else { Err(FieldFault::NotAnImagePart { value: text.to_owned() }) }
 }
 
-/// A host, perhaps with a port.
+/// Returns whether `text` is a host with an optional port.
 fn is_registry(text: &str) -> bool {
     let (host, port) = text.split_once(':').map_or((text, None), |(host, port)| (host, Some(port)));
     let is_port = |port: &str| !port.starts_with('0') && port.chars().all(|c| c.is_ascii_digit()) && port.parse::<u16>().is_ok();
     host.split('.').all(|label| check_label(label, LABEL_LIMIT).is_ok()) && port.is_none_or(is_port)
 }
 
-/// What stands between the registry and the image, as container images are named.
+/// Returns whether `text` is valid between the registry and the name in an image reference.
 fn is_project(text: &str) -> bool {
     let edge = |c: Option<char>| c.is_some_and(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
     let part = |part: &str| {

@@ -1,47 +1,48 @@
-//! What is known when a change of an operator is planned, and what stands in the way of it. Pure: whoever asks the cluster fills the facts.
+//! The inputs for planning a change to an operator, and the blockers that follow from them. The caller reads them from the cluster.
 
 use serde::{Deserialize, Serialize};
 
 use super::{OperatorDeed, OperatorRow, OperatorSpec};
 
-/// The managers under which the platform writes what a package brings: its program's own name for what it creates, the other for what it applies later.
+/// OpenSaola's field managers for a package's objects: its binary's name when it creates them, and `opensaola` when it applies them later.
 const PLATFORM: [&str; 2] = ["manager", "opensaola"];
 
-/// The package that is enabled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Enabled {
     pub name: String,
     pub version: String,
 }
 
-/// The definition of `ZookeeperCluster` that the cluster serves. A package brings its own, which lacks fields that the public operator needs: written
-/// over that one's, it stops it in the whole cluster.
+/// The cluster's `ZookeeperCluster` CRD.
+///
+/// A package ships its own CRD, which lacks fields that the upstream operator needs. Overwriting the upstream CRD stops that operator
+/// across the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Definition {
-    /// The package whose operator wrote it, by its label.
+    /// The package whose operator wrote the CRD, according to its label.
     pub package: Option<String>,
-    /// Who wrote the schema of its versions, as field managers. A label alone may be older than the schema beside it.
+    /// The field managers of its version schemas. The label isn't enough, because it may be older than the schema.
     pub writers: Vec<String>,
 }
 
-/// What is known when a change is planned.
+/// The cluster state from which a change is planned.
 #[derive(Clone, Debug, Default)]
 pub struct OperatorFacts {
     pub cluster: String,
     pub enabled: Option<Enabled>,
-    /// Whether the enabled package has the baseline in question.
+    /// Whether the enabled package has the required baseline.
     pub has_baseline: bool,
     /// Every operator of the cluster.
     pub operators: Vec<OperatorRow>,
-    /// `None` where the cluster serves none, so nothing is written over.
+    /// `None` if the CRD isn't installed, in which case nothing is overwritten.
     pub definition: Option<Definition>,
-    /// `ZookeeperCluster`s that belong to no `Middleware`, as namespace and name: another operator runs them.
+    /// Namespace and name of each `ZookeeperCluster` that belongs to no `Middleware`. Another operator manages these.
     pub strangers: Vec<(String, String)>,
-    /// `Middleware`s, as namespace and name.
+    /// Namespace and name of each `Middleware`.
     pub middlewares: Vec<(String, String)>,
 }
 
-/// Why a change cannot be made.
+/// The reason why a change to an operator is blocked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum OperatorObstacle {
@@ -49,21 +50,22 @@ pub enum OperatorObstacle {
     NothingEnabled,
     /// The enabled package does not have the baseline.
     NoBaseline { baseline: String },
-    /// Another one has the name, perhaps in another namespace: both would have the same cluster-wide rights, and the first that goes takes them away.
+    /// Another operator has this name, possibly in another namespace. They would share cluster-wide RBAC objects, and deleting either would
+    /// remove those.
     SameName { other: String },
-    /// It would write the package's definition over one that others live on.
+    /// The package's CRD would overwrite one that others depend on.
     Definition { writers: Vec<String>, lives: Vec<String> },
-    /// It has the enabled package already.
+    /// The operator already uses the enabled package.
     SamePackage,
-    /// Another version was asked for and is not taken in.
+    /// Another version was requested and hasn't been applied.
     Pending { version: String },
-    /// An upgrade took its own fields away and they were not written back.
+    /// An upgrade dropped the operator's overrides, and they haven't been restored.
     Unfinished,
-    /// Nothing hangs, and nothing of its own is to be written back.
+    /// No upgrade is pending, and no overrides need restoring.
     NothingTaken,
-    /// Ensembles live by it, and no other operator acts for them.
+    /// Ensembles depend on the operator, and no other operator watches them.
     InUse { by: Vec<String> },
-    /// It is being deleted.
+    /// The operator is being deleted.
     Leaving,
 }
 
@@ -102,8 +104,10 @@ impl OperatorFacts {
         }
     }
 
-    /// The enabled package's own definition is written over by itself, which changes nothing. That of another of the platform's packages is written
-    /// over where only the platform's ensembles live on it. Any other belongs to somebody, also while no ensemble of theirs is there.
+    /// Checks whether the installed CRD can be overwritten.
+    ///
+    /// Overwriting the enabled package's own CRD changes nothing. The CRD of another package may be overwritten if only OpenSaola's
+    /// ensembles use it. Any other CRD belongs to a third party, even if no ensemble uses it at the moment.
     fn others_definition(&self) -> Option<OperatorObstacle> {
         let definition = self.definition.as_ref()?;
         let others: Vec<String> = definition.writers.iter().filter(|writer| !PLATFORM.contains(&writer.as_str())).cloned().collect();
@@ -115,7 +119,7 @@ impl OperatorFacts {
         Some(OperatorObstacle::Definition { writers: others, lives: full(&self.strangers) })
     }
 
-    /// Those that it runs and no other operator would.
+    /// Blocks a removal if the operator manages ensembles that no other operator would take over.
     fn in_use(&self, row: &OperatorRow) -> Option<OperatorObstacle> {
         let others = self.operators.iter().filter(|other| other.full() != row.full() && other.is_ready && !other.is_leaving);
         // One that waits for this operator's lock takes over after the removal.
@@ -127,7 +131,7 @@ impl OperatorFacts {
     }
 }
 
-/// `namespace/name` of each, in order.
+/// Returns each pair as `namespace/name`, sorted.
 fn full(names: &[(String, String)]) -> Vec<String> {
     let mut full: Vec<String> = names.iter().map(|(namespace, name)| format!("{namespace}/{name}")).collect();
     full.sort();

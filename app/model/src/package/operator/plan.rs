@@ -1,10 +1,10 @@
-//! What a change of an operator would write, and what stands in its way.
+//! Plans a change to an operator.
 
 use serde::{Deserialize, Serialize};
 
 use super::{ActsToo, OperatorDeed, OperatorFacts, OperatorObstacle, OperatorRow, OperatorSpec};
 
-/// What a change would do.
+/// The writes that a change to an operator would make, and its blocker, if any.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorPlan {
     pub cluster: String,
@@ -12,48 +12,58 @@ pub struct OperatorPlan {
     pub name: String,
     pub deed: OperatorDeed,
     pub baseline: String,
-    /// The package that it is of; empty for a new one.
+    /// The current package. Empty for a new operator.
     pub from: String,
-    /// The package that it will be of; empty where it goes.
+    /// The package afterwards. Empty for a removal.
     pub to: String,
-    /// In this order.
+    /// The writes, in order.
     pub writes: Vec<OperatorWrite>,
-    /// Fields of its own over the baseline's: an upgrade takes them away, and they are written again.
+    /// Fields that override the baseline. An upgrade drops them, so they are written again.
     pub own: Vec<OwnField>,
-    /// Others that act where a new one would.
+    /// Existing operators that overlap with a new one.
     pub beside: Vec<ActsToo>,
-    /// What stands in the way.
     pub obstacle: Option<OperatorObstacle>,
-    /// The version of what was seen: another one is another plan.
+    /// The version on which the plan is based. The plan is stale once that changes.
     pub seen: String,
 }
 
-/// A field that an operator has over its baseline.
+/// A field in which an operator overrides its baseline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OwnField {
     pub path: String,
-    /// What people may hide there is not shown.
+    /// Redacted if it may hold a secret.
     pub value: String,
 }
 
-/// One write.
+/// A write to a MiddlewareOperator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum OperatorWrite {
-    /// The object is made. The platform makes the rest, and writes the package's definition over the cluster's.
-    Make { object: String },
-    /// An annotation by which the platform is asked, beside a copy of the fields that it will take away.
-    Ask { object: String, version: String },
-    /// That annotation and the copy are taken off again.
-    TakeBack { object: String, version: String },
-    /// The fields of its own once more.
-    WriteBack { object: String },
-    /// The object is deleted. The platform takes its rights and its pods away; the definition stays.
-    Delete { object: String },
+    /// Creates the object. OpenSaola creates the rest, and overwrites the cluster's CRD with the package's.
+    Make {
+        object: String,
+    },
+    /// Sets the annotation that requests the upgrade, and saves a copy of the overrides that OpenSaola will drop.
+    Ask {
+        object: String,
+        version: String,
+    },
+    /// Removes that annotation and the copy.
+    TakeBack {
+        object: String,
+        version: String,
+    },
+    WriteBack {
+        object: String,
+    },
+    /// Deletes the object. OpenSaola removes its RBAC objects and pods, but leaves the CRD.
+    Delete {
+        object: String,
+    },
 }
 
 impl OperatorPlan {
-    /// The plan of a new one.
+    /// Plans a new operator.
     pub fn create(facts: &OperatorFacts, spec: &OperatorSpec) -> Self {
         let enabled = facts.enabled.clone().map(|enabled| enabled.name).unwrap_or_default();
         Self {
@@ -72,7 +82,7 @@ impl OperatorPlan {
         }
     }
 
-    /// The plan of a change of one that is there, with its own fields and the version that was just seen.
+    /// Plans an action for an existing operator, given its overrides and the version that was just read.
     pub fn change(facts: &OperatorFacts, row: &OperatorRow, deed: OperatorDeed, own: Vec<OwnField>, seen: String) -> Self {
         let (object, enabled) = (row.full(), facts.enabled.clone());
         let write_back = || (!own.is_empty()).then(|| OperatorWrite::WriteBack { object: object.clone() });

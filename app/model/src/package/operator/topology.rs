@@ -1,22 +1,21 @@
-//! The two topologies of the package, which are the operator's and not those of ensembles.
+//! The package's two operator topologies.
 
 use serde::{Deserialize, Serialize};
 
-/// How many pods the operator has. It says nothing about members of ensembles.
+/// The number of operator pods. This is unrelated to the size of ensembles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Topology {
-    /// One pod: while it is away, nothing that is declared is carried out.
+    /// One pod. Nothing is reconciled while it is down.
     Standard,
-    /// Three pods, of which one leads and two wait.
+    /// Three pods: a leader and two standbys.
     HighlyAvailable,
 }
 
 impl Topology {
-    /// All of them.
     pub const ALL: [Topology; 2] = [Topology::Standard, Topology::HighlyAvailable];
 
-    /// The word in forms and in REST.
+    /// Returns the value used in forms and the REST API.
     pub const fn key(self) -> &'static str {
         match self {
             Topology::Standard => "standard",
@@ -24,12 +23,11 @@ impl Topology {
         }
     }
 
-    /// The topology with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|topology| topology.key() == key)
     }
 
-    /// The baseline in the package.
+    /// Returns the name of the baseline in the package.
     pub const fn baseline(self) -> &'static str {
         match self {
             Topology::Standard => "zookeeper-operator-standard",
@@ -37,7 +35,7 @@ impl Topology {
         }
     }
 
-    /// Pods of the operator.
+    /// Returns the number of operator pods.
     pub const fn replicas(self) -> u8 {
         match self {
             Topology::Standard => 1,

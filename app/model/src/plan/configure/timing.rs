@@ -1,14 +1,14 @@
-//! Whether members get along with each other while some have another tick, and whether one has the time to take its data in.
+//! Checks that members stay in the quorum while their `tickTime` differs, and that `initLimit` leaves enough time to sync.
 
 use crate::{
     action::setting::{SettingChange, SettingKey, SettingsHome, Values},
     plan::{Guard, GuardFact},
 };
 
-/// A member takes so many bytes in from the leader in a millisecond, on a slow disk.
+/// The rate at which a member with a slow disk syncs from the leader.
 const BYTES_PER_MS: u64 = 10_000;
 
-/// What speaks against the times that count after a change. `values` are those that stand there, `data` the size of the data.
+/// Checks the timeouts that result from applying `changes` to the current `values`.
 pub fn timing(home: SettingsHome, values: &Values, changes: &[SettingChange], data: Option<u64>) -> Vec<Guard> {
     let touches = |key| changes.iter().any(|change| change.key == key);
     let now = |key| number(values.get(&key).map(String::as_str).or(home.default(key)));
@@ -18,7 +18,8 @@ pub fn timing(home: SettingsHome, values: &Values, changes: &[SettingChange], da
     };
     let [tick, sync, init] = [SettingKey::TickTime, SettingKey::SyncLimit, SettingKey::InitLimit].map(then);
     let falls_out = now(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old, tick), sync)| {
-        // The leader pings every half of its own tick; a follower gives up after its own tick times syncLimit. Twice that is clearly above.
+        // The leader pings every half of its own tick, and a follower times out after its own tick times syncLimit. Require twice the ping
+        // interval as a margin.
         (touches(SettingKey::TickTime) && tick * sync < old).then(|| GuardFact::TickFallsOut {
             from: old as u32,
             to: tick as u32,

@@ -14,13 +14,13 @@ use crate::{
 
 const CLAIM: &str = "data-orders-0";
 
-/// On a volume, on one that is being deleted, on a share, on the node, in the pod, nobody knows.
+/// Returns each storage location: a claim, a claim being deleted, a share, the node, the pod, and unknown.
 fn places() -> [Place; 6] {
     let claim = |deleting| Place::Claim { claim: CLAIM.into(), deleting };
     [claim(false), claim(true), Place::Outside, Place::Node, Place::Pod, Place::Unknown]
 }
 
-/// An ensemble whose members have all answered, and keep their data there.
+/// Builds an ensemble whose members have all responded and store their data in `location`.
 fn of(voters: u8, place: &Place) -> Example {
     let srvr =
         Srvr { version: String::new(), zxid: Zxid(1), latency_avg_ms: 0.0, latency_max_ms: 0.0, connections: 0, outstanding: 0, znodes: 5 };
@@ -31,7 +31,7 @@ fn of(voters: u8, place: &Place) -> Example {
     example
 }
 
-/// What the plan says of the data: blocks, warns, passes, or nothing.
+/// Returns the worst outcome of the data loss guards as a letter, or `-` if there are none.
 fn said(plan: &Plan) -> char {
     let found = plan.guards.iter().filter(|guard| matches!(guard.fact, GuardFact::Copies(_)));
     match found.map(|guard| guard.outcome).min() {

@@ -1,4 +1,4 @@
-//! Members: what they do, where they run and what they keep.
+//! Builder methods for the members' state, placement and storage.
 
 use super::{AT, Example};
 use crate::{
@@ -26,7 +26,7 @@ impl Example {
         this.settled()
     }
 
-    /// Its pod is ending, and its server answers yet.
+    /// Marks the pod as terminating while its server still responds.
     pub fn ending(self, myid: MyId) -> Self {
         self.each(
             |m| m.myid == myid,
@@ -38,7 +38,7 @@ impl Example {
         .settled()
     }
 
-    /// Its voters count differently, by the committed configuration.
+    /// Sets the voter weights of the committed configuration.
     pub fn weighing(mut self, weights: Votes) -> Self {
         self.status.weights = Some(weights);
         self.settled()
@@ -60,7 +60,6 @@ impl Example {
         self.each(|_| true, |m| m.state = MemberState::Standalone)
     }
 
-    /// Members that answer a version.
     pub fn answering(self, myid: MyId, version: &str) -> Self {
         let srvr = Srvr {
             version: version.into(),
@@ -74,7 +73,6 @@ impl Example {
         self.each(|m| m.myid == myid, |m| m.srvr = Some(Seen { value: srvr.clone(), at: AT, from: Source::Srvr }))
     }
 
-    /// A voter whose pod no node takes.
     pub fn unplaced(self, myid: MyId) -> Self {
         self.down(myid).each(
             |m| m.myid == myid,
@@ -86,7 +84,7 @@ impl Example {
         )
     }
 
-    /// Every member on a node of its own, or all on this many.
+    /// Spreads the members over this many nodes.
     pub fn on_nodes(self, nodes: MyId) -> Self {
         self.each(
             |_| true,
@@ -102,7 +100,6 @@ impl Example {
         self.each(|m| m.myid == myid, |m| m.volume = None).keeping(myid, &Place::Pod)
     }
 
-    /// A member that keeps its data there.
     pub fn keeping(self, myid: MyId, place: &Place) -> Self {
         self.each(|m| m.myid == myid, |m| (m.storage.data, m.storage.log) = (place.clone(), place.clone()))
     }

@@ -1,4 +1,4 @@
-//! Who runs it, what that owner was told, and what becomes of its pods and volumes.
+//! Builder methods for the ensemble's owner, its declared size, and the lifecycle of pods and volumes.
 
 use super::{AT, Example};
 use crate::{
@@ -22,21 +22,21 @@ impl Example {
         self
     }
 
-    /// Below an object that nobody reads here.
+    /// Adds a parent object of a kind that Menagerie doesn't read.
     pub fn below(mut self, kind: &str) -> Self {
         self.status.chain.iter_mut().for_each(|layer| layer.known = true);
         self.status.chain.insert(0, Layer::named(kind, "v1", "umber"));
         self
     }
 
-    /// Its members belong to so many StatefulSets.
+    /// Spreads the members over `count` StatefulSets.
     pub fn in_stateful_sets(mut self, count: u16) -> Self {
         let set = |number| Layer { known: true, ..Layer::named("StatefulSet", "apps/v1", &format!("orders-{number}")) };
         self.status.chain = (1..=count).map(set).collect();
         self.other_layout()
     }
 
-    /// Run by pravega's operator, which was told the present number.
+    /// Hands the ensemble to the pravega operator, with the current size declared.
     pub fn run_by_an_operator(mut self) -> Self {
         (self.status.driver, self.status.layout) = (DriverKind::Pravega, Layout::Operator);
         self.status.chain = vec![
@@ -55,7 +55,6 @@ impl Example {
         self
     }
 
-    /// Run by Stackable's operator.
     pub fn run_by_stackable(self) -> Self {
         let mut this = self.run_by_an_operator();
         this.status.driver = DriverKind::Stackable;
@@ -64,7 +63,7 @@ impl Example {
         this
     }
 
-    /// Run by OpenSaola, through pravega's operator.
+    /// Hands the ensemble to OpenSaola, on top of the pravega operator.
     pub fn run_by_opensaola(self) -> Self {
         let mut this = self.run_by_an_operator();
         this.status.driver = DriverKind::OpenSaola;
@@ -73,13 +72,13 @@ impl Example {
         this
     }
 
-    /// Its operator was told another number than the present one.
+    /// Sets the size in the operator's object, without changing the members.
     pub fn declaring(mut self, members: u16) -> Self {
         self.size = self.size.map(|size| OwnerSize { declared: Some(members), ..size });
         self
     }
 
-    /// Its StatefulSet wants another number than are there.
+    /// Sets the StatefulSet's replicas, without changing the members.
     pub fn wanting(mut self, members: u16) -> Self {
         self.status.replicas = members;
         self
@@ -115,19 +114,19 @@ impl Example {
         self
     }
 
-    /// With pods that have so long to stop.
+    /// Sets the pods' termination grace period.
     pub fn with_grace(mut self, seconds: u32) -> Self {
         self.membership.grace_s = Some(seconds);
         self
     }
 
-    /// Whose members are not restarted for another list of servers.
+    /// Declares that members aren't restarted when the server list changes.
     pub fn never_reading_lists(mut self) -> Self {
         self.membership.lists_are_read = false;
         self
     }
 
-    /// The StatefulSet wants this many since somebody wrote that beside the panel: the pods above are gone, their votes and volumes are not.
+    /// Scales the StatefulSet down outside Menagerie. The excess pods are gone, but their votes and volumes remain.
     pub fn scaled_beside(self, replicas: u16) -> Self {
         let gone = |myid: MyId| u16::from(myid) > replicas;
         let mut this = self.each(|m| gone(m.myid), |m| (m.state, m.cell, m.facts, m.volume) = (MemberState::Down, Cell::Down, None, None));
@@ -141,7 +140,7 @@ impl Example {
         claims.iter().fold(this.settled(), |this, claim| this.spare_claim(claim))
     }
 
-    /// Stopped, of which `noted` says how many it had.
+    /// Stops the ensemble. `recorded` says whether its size was recorded at the stop.
     pub fn stopped(self, noted: bool) -> Self {
         let members = self.status.members.len() as u16;
         let mut this = self.each(|_| true, |m| (m.state, m.cell, m.facts) = (MemberState::Stopped, Cell::Stopped, None)).settled();

@@ -1,4 +1,4 @@
-//! Its plans.
+//! Shortcuts that plan each action for an example.
 
 use super::{
     super::{
@@ -29,7 +29,7 @@ impl Example {
         repair::plan(&self.situation(), before)
     }
 
-    /// A member whose claim and pod are still there.
+    /// Plans the replacement of a member whose claim and pod still exist.
     pub fn replace(&self, myid: MyId) -> Plan {
         replace::plan(&self.situation(), myid, &Remains { claim_uid: Some("claim".into()), ..Remains::default() })
     }

@@ -1,4 +1,4 @@
-//! By which template, image and settings it served, and what was tried since.
+//! Builder methods for the last known good template, image and settings, and for later changes that failed.
 
 use super::{AT, Example};
 use crate::{Member, MyId, Timestamp, action::setting::SettingChange};
@@ -10,7 +10,7 @@ impl Example {
         self
     }
 
-    /// All pods are of this revision, which is the newest.
+    /// Puts all pods on this revision and makes it the newest.
     pub fn by_template(mut self, revision: &str) -> Self {
         self.served.newest = Some(revision.into());
         let by = |m: &mut Member| {
@@ -21,13 +21,13 @@ impl Example {
         self.each(|_| true, by)
     }
 
-    /// A newer template was written, and this member was made by it and does not come up.
+    /// Adds a newer revision on which this member was recreated and fails to start.
     pub fn tried(self, myid: MyId, revision: &str) -> Self {
         let was = self.served.newest.clone();
         let mut this = self.down(myid);
         this.served.newest = Some(revision.into());
         this.status.image = Some(format!("docker.io/library/zookeeper:{revision}"));
-        // One member alone leaves only the note of what it served by.
+        // With a single member, only the recorded revision shows what worked before.
         if this.status.members.len() == 1 {
             this.served.noted = was;
         }
@@ -43,26 +43,26 @@ impl Example {
         )
     }
 
-    /// The template is again the one by which all but those that are out run.
+    /// Sets the template's newest revision, without changing any pod.
     pub fn by_template_of_others(mut self, revision: &str) -> Self {
         self.served.newest = Some(revision.into());
         self
     }
 
-    /// The same of settings: written after all others had started.
+    /// Adds settings with which this member fails to start. They were written after all other members had started.
     pub fn tried_settings(self, myid: MyId, changes: Vec<SettingChange>) -> Self {
         let mut this = self.down(myid).started(|_| true, AT).started(|m| m.myid == myid, AT.plus_ms(9_000));
         (this.served.settings, this.served.settings_at) = (changes, Some(AT.plus_ms(5_000)));
         this
     }
 
-    /// The image before an upgrade, as its operator's object tells it.
+    /// Sets the image before an upgrade, as reported by the operator's object.
     pub fn before(mut self, image: &str) -> Self {
         self.served.image = Some(image.into());
         self
     }
 
-    /// What its members served by, as it was noted.
+    /// Sets the revision recorded as last known good.
     pub fn noted(mut self, revision: &str) -> Self {
         self.served.noted = Some(revision.into());
         self

@@ -1,4 +1,4 @@
-//! The steps of a plan in a short form that a test can read.
+//! Short labels for a plan's steps, for use in assertions.
 
 use super::super::{Plan, Step};
 
@@ -6,7 +6,6 @@ fn voters(step: &Step) -> String {
     step.votes().map(|(_, myids)| myids.iter().map(ToString::to_string).collect::<Vec<_>>().join("+")).unwrap_or_default()
 }
 
-/// One word or two for each step.
 pub fn words(plan: &Plan) -> Vec<String> {
     let word = |step: &Step| match step {
         Step::CheckAgain => "check".to_owned(),

@@ -11,15 +11,15 @@ use crate::{
 fn an_operator_that_still_adds_or_removes_members_is_left_alone() {
     let settled = || ensemble(5).run_by_an_operator();
     let cases: [(Example, (u16, u16, u16)); 5] = [
-        // Told five, and its StatefulSet wants three so far.
+        // Five are declared, but the StatefulSet still has three replicas.
         (ensemble(3).run_by_an_operator().declaring(5), (5, 3, 3)),
-        // Told three, and five are there still.
+        // Three are declared, but five still exist.
         (settled().declaring(3), (3, 5, 5)),
-        // All pods are there, and one has no vote yet.
+        // All pods exist, but one has no vote yet.
         (settled().without_a_vote(5), (5, 5, 4)),
-        // The first of three that was just made forms an ensemble of its own.
+        // The first member of a new ensemble of three is the only voter.
         (ensemble(3).run_by_an_operator().without_a_vote(2).without_a_vote(3), (3, 3, 1)),
-        // A pod beyond those that are wanted has not gone yet.
+        // A pod beyond the replicas hasn't terminated yet.
         (settled().declaring(4).wanting(4), (4, 4, 5)),
     ];
     for (example, (declared, wanted, voters)) in cases {

@@ -109,7 +109,7 @@ fn a_member_that_no_node_takes_is_healed_first_by_another_template() {
     let two = ensemble(5).unplaced(2).unplaced(3).pod_template(&back);
     assert!(matches!(two.obstacle(), Some(GuardFact::VoterDown { .. })));
     assert!(ensemble(3).run_by_an_operator().finding(rolling).pod_template(&heap()).obstacle().is_some());
-    // There Kubernetes takes the highest number away first, whoever is down.
+    // With Stackable, Kubernetes deletes the highest ordinal first, even if other members are down.
     assert_eq!(ensemble(3).run_by_stackable().down(3).pod_template(&heap()).obstacle(), None);
     let lowest = ensemble(3).led_by(2).run_by_stackable().down(1).pod_template(&heap());
     assert!(matches!(lowest.obstacle(), Some(GuardFact::VoterDown { myid: 1, .. })), "{:?}", lowest.guards);
@@ -158,10 +158,10 @@ fn where_nodes_are_seen_a_template_that_none_takes_is_blocked_and_one_that_some_
     let none = ensemble(3).among(vec![Node::labelled(&[])]).pod_template(&ssd);
     assert_eq!(fit(&none), Some((GuardOutcome::Blocks, 0, lacks(1))));
     assert!(!warned(&none).contains(&&GuardFact::NodesNotSeen));
-    // Nodes of a pool may get others beside them, which could take it: nothing is certain.
+    // A node pool may add a node that fits, so this only warns.
     let pool = ensemble(3).among(vec![Node::labelled(&[("karpenter.sh/nodepool", "default")])]).pod_template(&ssd);
     assert_eq!(fit(&pool).map(|fit| fit.0), Some(GuardOutcome::Warns));
-    // What stands in the template already counts, too; and what asks for less is looked at by nobody, or there would be no way back.
+    // Existing constraints count too. Relaxing them isn't checked, or a rollback would be impossible.
     let asking = PodAsks::default().with(&ssd);
     let more = [change(PodKey::Cpu, "1", "2")];
     assert_eq!(

@@ -1,5 +1,6 @@
-//! The repair of an ensemble of our own layout: a change of its template or its settings came to nothing at the first member that tried it. What the
-//! others serve by is written back, and only pods that do not serve are replaced, all at once.
+//! Plans the repair of Menagerie's own StatefulSets, after a template or settings change failed at the first member.
+//!
+//! The last known good configuration is restored, and the non-serving pods are replaced all at once.
 
 use super::{
     super::{
@@ -15,14 +16,14 @@ use crate::{
     ensemble::driver::{DriverKind, Layout},
 };
 
-/// What was before, as it is asked when a repair is planned.
+/// The configuration to restore, read when the repair is planned.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Before {
     /// The revision of the template.
     pub revision: Option<String>,
-    /// What is different in it from the newest.
+    /// The diff between the newest template and that revision.
     pub lines: Vec<DiffLine>,
-    /// The settings that are to be written back, each with its present value.
+    /// The settings to restore, each with its current value.
     pub settings: Vec<SettingChange>,
 }
 
@@ -30,17 +31,16 @@ pub(super) fn is_ours(s: &Situation<'_>) -> bool {
     (s.status.driver, s.status.layout) == (DriverKind::StatefulSet, Layout::Menagerie)
 }
 
-/// Whether a member is out that tried what nobody has served by.
+/// Returns whether a member is down with an unverified configuration.
 pub(super) fn is_needed(s: &Situation<'_>) -> bool {
     !s.is_stopped() && stuck(s).next().is_some()
 }
 
-/// Whether the template has to be put back, and not only a pod to be replaced that was made by an earlier one.
+/// Returns whether the template must be restored, as opposed to only replacing a pod of an older revision.
 pub fn wants_template(s: &Situation<'_>) -> bool {
     s.served.is_template_untried(&s.status.members) || never_ran(s)
 }
 
-/// Whether settings have to be put back.
 pub fn wants_settings(s: &Situation<'_>) -> bool {
     s.served.are_settings_untried(&s.status.members) && stuck(s).any(|member| s.served.is_by_untried_settings(&s.status.members, member))
 }
@@ -63,7 +63,7 @@ pub(super) fn plan(s: &Situation<'_>, before: &Before) -> Plan {
     Plan::new(s, Intent::Repair, guards, thought.end())
 }
 
-/// No member that serves is touched, so nothing is asked of their number.
+/// Returns the guards for a repair. No serving member is touched, so no minimum number of them is required.
 pub(super) fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     let may = guards::panel_may_not(&s.status.name, s.missing);
     let stopped = s.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
@@ -71,7 +71,7 @@ pub(super) fn conditions(s: &Situation<'_>) -> Vec<Guard> {
     all.into_iter().flatten().chain(copies::of_replaced(s, stuck(s))).collect()
 }
 
-/// Members that are out and were made, or started, by what nobody has served by.
+/// Returns the members that are down with an unverified template or unverified settings.
 fn stuck<'a>(s: &Situation<'a>) -> impl Iterator<Item = &'a Member> {
     let (members, served, never_ran) = (&s.status.members, s.served, never_ran(s));
     members.iter().filter(move |member| {
@@ -81,7 +81,7 @@ fn stuck<'a>(s: &Situation<'a>) -> impl Iterator<Item = &'a Member> {
     })
 }
 
-/// Nobody serves, and no container was ever made: an image that cannot be had, and no note by which template members served before.
+/// Returns whether no container was ever created: every member's image is unavailable, and no good revision is recorded.
 fn never_ran(s: &Situation<'_>) -> bool {
     let members = &s.status.members;
     let reason = |member: &Member| member.facts.as_ref().and_then(|facts| facts.reason.clone()).unwrap_or_default();

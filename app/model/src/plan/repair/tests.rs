@@ -18,7 +18,7 @@ fn failed() -> OwnerTrouble {
     OwnerTrouble::UpgradeFailed { object: object(), reason: "UpgradeFailed".into() }
 }
 
-/// Member 3 was replaced by one of the new image, which cannot start.
+/// Builds an ensemble whose member 3 has the new image and can't start.
 fn half_upgraded() -> Example {
     let mut example = ensemble(3).run_by_an_operator();
     for member in &mut example.status.members {

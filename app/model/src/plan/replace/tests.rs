@@ -48,14 +48,14 @@ fn the_one_whose_data_differs_gets_that_of_the_others_although_it_serves() {
     assert!(plan.guards.contains(&Guard::warns(GuardFact::OneDiffers { myid: 3 })));
     assert_eq!(candidate(&odd.situation()), Some(3));
     assert!(matches!(odd.replace(2).obstacle(), Some(GuardFact::DataDiffers { myid: 3 })), "it is no way to lose a good one");
-    // The leader is the odd one where all others differ from it in the same way.
+    // The leader has diverged if all others differ from it in the same way.
     let leader = ensemble(3).led_by(1).finding(differs(2)).finding(differs(3));
     assert_eq!((leader.replace(1).obstacle(), candidate(&leader.situation())), (None, Some(1)));
     assert!(matches!(leader.replace(3).obstacle(), Some(GuardFact::DataDiffers { .. })));
     let count = |myid, znodes| Finding::ZnodeCountDiffers { myid, znodes, leader_znodes: 900 };
     let three = ensemble(3).led_by(1).finding(count(2, 5)).finding(count(3, 6));
     assert!((1..=3).all(|myid| three.replace(myid).obstacle().is_some()), "nobody agrees with anybody");
-    // Without it the other one has no quorum.
+    // The remaining voter has no quorum on its own.
     assert!(ensemble(2).led_by(1).finding(differs(2)).replace(2).obstacle().is_some());
 }
 

@@ -1,5 +1,7 @@
-//! The plan of a restart that whoever runs the ensemble carries out: it is told once, and goes by number, whoever leads. It waits for Ready in
-//! Kubernetes and not for a quorum, and nobody holds it back once it has begun. So every voter has to serve before it is told.
+//! Plans a restart that the owner performs.
+//!
+//! The owner is triggered once and restarts by ordinal, regardless of the leader. It waits for pod readiness rather than for a quorum, and
+//! can't be paused. Every voter must therefore be serving beforehand.
 
 use super::{back_s, quorum_stops, writes_pause};
 use crate::{
@@ -10,22 +12,22 @@ use crate::{
     },
 };
 
-/// From the trigger until the first pod goes (measured: below one second where an operator acts, and a minute until it is known that none does).
+/// Time from the trigger until the first pod terminates (measured: under a second if an operator reacts, and a minute to establish that
+/// none does).
 const TRIGGER_S: u16 = 2;
-/// An election in such a restart lasted up to so long (measured: 1 to 6 s, as the next pod went before the one before was in the quorum).
+/// The longest election in such a restart (measured: 1 to 6 s, because the next pod terminated before the previous one had rejoined).
 const ELECTION_S: u16 = 6;
-/// The same where Ready may be no more than an open port, as with StatefulSets that others made: then a second member goes before the first one
+/// The election time if Ready may only mean an open port, as in third-party StatefulSets. A second member then stops before the first
 /// serves (measured: 28 s without a leader for three members on a busy machine).
 const BLIND_S: u16 = 15;
 
-/// What it would do.
 pub(super) fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
     let mut guards = guards::common(s);
     guards.extend(guards::owners_well(s, OwnerTrouble::blocks_trigger));
     guards.extend(guards::voters_serve(s, &[]));
     let mut thought = Rehearsal::of(s);
     match triggers(s, by) {
-        // Whoever runs it is named by another guard.
+        // Another guard already reports the unknown owner.
         Err(_) if s.is_foreign() => {}
         Err(why) => guards.push(Guard::blocks(GuardFact::NoTrigger { why })),
         Ok(triggers) if !s.is_stopped() => {
@@ -38,7 +40,7 @@ pub(super) fn plan(s: &Situation<'_>, by: RestartBy) -> Plan {
     Plan::new(s, Intent::Restart { by }, guards, thought.end())
 }
 
-/// What this way cannot do, that the panel's own can.
+/// Warns of the drawbacks compared with a restart by Menagerie.
 fn limits(s: &Situation<'_>, triggers: &[RestartTrigger]) -> Vec<Guard> {
     let voters = s.voters().count() as u16;
     let pause = match voters {
@@ -68,7 +70,7 @@ fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, triggers: &[RestartTrigg
         let (object, lines) = written(trigger);
         let (kind, name) = object.split_once(' ').unwrap_or((&object, ""));
         thought.writes(format!("{kind} {}/{name}", s.status.name.namespace), lines);
-        // Drawn is the member of the highest number, with which it begins; the others follow in the same step.
+        // Show the highest ordinal as restarting, because the owner starts there. The others follow within the same step.
         let first = members.iter().map(|member| member.myid).max().unwrap_or(1);
         let about_s = (pods.len() as u16).saturating_mul(back_s(s)).saturating_add(s.pace.steady_s);
         thought.restart(Step::AwaitRestart { object: trigger.object(), pods }, first, about_s);
@@ -76,7 +78,7 @@ fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, triggers: &[RestartTrigg
     thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
 }
 
-/// The object, and what is written into it.
+/// Returns the object that the trigger writes, and the diff.
 fn written(trigger: &RestartTrigger) -> (String, Vec<DiffLine>) {
     let below = |keys: &[&str], line: &str| -> Vec<DiffLine> {
         let key = |(depth, key): (usize, &&str)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)));

@@ -87,7 +87,7 @@ fn on_delete_is_told_and_does_not_warn_and_what_waits_for_a_restart_does_not_blo
     assert_eq!(told(&ensemble(3).on_delete().restart()), None, "our own layout is meant to have it");
 }
 
-/// Every ensemble of three to seven voters, every leader, with all serving or any one member in any one trouble.
+/// Returns every ensemble of three to seven voters, with every leader and with at most one member in each abnormal state.
 fn starts() -> Vec<Example> {
     let troubles: [fn(Example, MyId) -> Example; 5] =
         [|e, _| e, |e, m| e.down(m), |e, m| e.not_serving(m), |e, m| e.unreachable(m), |e, m| e.without_a_vote(m)];
@@ -107,7 +107,7 @@ fn no_step_of_a_plan_that_may_be_asked_for_leaves_fewer_serving_voters_than_need
     let mut asked = 0;
     for start in starts() {
         let plan = start.restart();
-        // Of two voters both are needed; that plan says so and is tested apart.
+        // Two voters are both needed. That plan warns of it and is tested separately.
         if plan.verdict == PlanVerdict::Blocked || plan.now.voters.len() < 3 {
             continue;
         }
@@ -130,7 +130,7 @@ fn two_voters_have_none_to_spare_and_the_plan_says_so() {
     assert!(plan.guards.contains(&Guard::warns(GuardFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
 }
 
-/// One group in which voter 1 has five of seven votes.
+/// Returns one group in which voter 1 has five of seven votes.
 fn heavy() -> Votes {
     Votes::weighed(vec![vec![(1, 5), (2, 1), (3, 1)]])
 }

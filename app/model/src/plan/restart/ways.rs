@@ -1,22 +1,21 @@
-//! Who could restart an ensemble: the panel, and whoever runs it, each with what would be told or why that would do nothing.
+//! The methods of restarting an ensemble: by Menagerie, or by its owner.
 
 use serde::{Deserialize, Serialize};
 
 use crate::plan::{NoTrigger, RestartBy, RestartTrigger, Situation, trigger::triggers};
 
-/// One way of restarting it.
+/// A restart method and its availability.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestartWay {
-    /// Who does it.
     pub by: RestartBy,
-    /// What is told first, where it is not the panel.
+    /// The first trigger to write. `None` if Menagerie restarts the members itself.
     pub trigger: Option<RestartTrigger>,
-    /// Why it would do nothing.
+    /// The reason why the trigger would have no effect.
     pub why_not: Option<NoTrigger>,
 }
 
 impl RestartWay {
-    /// The ways that this kind of ensemble knows. What an owner has no word for is not among them.
+    /// Returns the methods for this kind of ensemble, leaving out those that its owner doesn't support.
     pub fn all(s: &Situation<'_>) -> Vec<Self> {
         let way = |by| match (by, triggers(s, by)) {
             (RestartBy::Panel, _) => Some(Self { by, trigger: None, why_not: None }),

@@ -1,5 +1,7 @@
-//! The way from one size to another where an operator carries it out: its number is written, one member at a time, and nothing more is written
-//! before the member votes and the operator has caught up (pravega deletes the volumes of running pods when it is told too fast).
+//! The steps of scaling through an operator.
+//!
+//! The size changes by one member at a time, and each write waits until the member votes and the operator has caught up. The pravega
+//! operator deletes the volumes of running pods if the size changes too quickly.
 
 mod limits;
 
@@ -12,15 +14,15 @@ use super::{
 };
 use crate::{MyId, ensemble::driver::OwnerSize};
 
-/// From writing the number until the operator's status shows it (measured: 31 s for pravega, whose status moves every 30 s; 64 s through
-/// OpenSaola with its default probes).
+/// Time from writing the size until the operator's status shows it (measured: 31 s for pravega, which updates its status every 30 s; 64 s
+/// through OpenSaola with its default probes).
 const GROW_S: u16 = 35;
-/// The same on the way down, where a member waits for its clients for half a minute before it gives up its vote.
+/// The equivalent for scaling down, where a member waits half a minute for its clients before it gives up its vote.
 const SHRINK_S: u16 = 70;
 
 pub(super) fn route(thought: &mut Rehearsal, s: &Situation<'_>, size: &OwnerSize, to: u16) {
     let Some(from) = size.declared else { return };
-    // With two voters both are needed: from one, two are asked for together, and the operator lets one join after the other.
+    // Two voters tolerate no failure, so go from one to three in a single write. The operator still adds them one by one.
     let together = if from == 1 && to > 2 { 2 } else { 1 };
     let mut at = from;
     while at < to {

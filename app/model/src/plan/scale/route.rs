@@ -1,4 +1,4 @@
-//! The way from one size to another, step by step. Which step comes when is argued here and nowhere else.
+//! The steps of scaling, and the reasons for their order.
 
 use super::{
     super::{DiffLine, Situation, Step, rehearsal::Rehearsal, situation::ordinal_of},
@@ -6,39 +6,41 @@ use super::{
 };
 use crate::MyId;
 
-/// From writing `spec.replicas` until the leader counts the new server as synced (measured: 3 to 9 s where the image is present).
+/// Time from writing `spec.replicas` until the leader counts the new server as synced (measured: 3 to 9 s if the image is present).
 const JOIN_S: u16 = 12;
-/// A `reconfig` and the members' agreement on it (measured: 0.03 to 0.2 s, and no change of leader unless it is among those that leave).
+/// Time for the members to agree on a `reconfig` (measured: 0.03 to 0.2 s, with no leader change unless the leader is removed).
 const RECONFIG_S: u16 = 1;
-/// Until a pod that was told to go is gone.
+/// Time for a pod to terminate.
 const STOP_S: u16 = 4;
-/// Until a claim without a pod is gone.
+/// Time to delete a claim without a pod.
 const DELETE_S: u16 = 2;
 
-/// Volumes of earlier members that lie where new ones will be made: a server that starts on one refuses with "My id N not in the peer list". Whoever
-/// has its vote still comes back to its own.
+/// Returns the claims of former members that new members would reuse.
+///
+/// A server that starts on one fails with "My id N not in the peer list". A member that still has its vote keeps its claim.
 pub(super) fn stale_claims(s: &Situation<'_>, to: u16) -> Vec<String> {
     let comes_back = |ordinal: u16| s.size.is_none() && s.voters().any(|voter| u16::from(voter.myid) == ordinal + 1);
     let in_the_way = |ordinal: u16| (s.status.replicas..to).contains(&ordinal) && !comes_back(ordinal);
     s.spare_claims().filter(|claim| ordinal_of(claim).is_some_and(in_the_way)).cloned().collect()
 }
 
-/// Takes stale volumes away before anything starts on them.
+/// Adds steps that delete stale volumes, before any member can start on them.
 pub(super) fn clear(thought: &mut Rehearsal, s: &Situation<'_>, stale: Vec<String>) {
     for claim in stale {
         delete_volume(thought, s, claim);
     }
 }
 
-/// Takes the votes that an operator left behind, before anything else: they count for the quorum, and nobody serves for them.
+/// Removes the votes that an operator left behind. This comes first, because they count towards the quorum but have no server.
 pub(super) fn take_left_votes(thought: &mut Rehearsal, s: &Situation<'_>) {
     let left = healed::left_votes(s);
     take_votes(thought, s, &left);
     left.into_iter().for_each(|myid| thought.forget(myid));
 }
 
-/// Each new server joins without a vote, one after the other, and follows. Once all are there one `reconfig` gives them their votes, so that an odd
-/// number of voters becomes another odd one, and an operation that ends on the way leaves the voters of before.
+/// Starts the new servers one by one without a vote, then promotes them all in one `reconfig`.
+///
+/// The number of voters stays odd, and an operation that stops halfway leaves the original voters.
 pub(super) fn grow(thought: &mut Rehearsal, s: &Situation<'_>, to: u16) {
     let votes = |myid: MyId| member(s, myid).is_some_and(|member| member.votes());
     let all = (1..=to).filter_map(|id| MyId::try_from(id).ok());
@@ -52,7 +54,7 @@ pub(super) fn grow(thought: &mut Rehearsal, s: &Situation<'_>, to: u16) {
     }
 }
 
-/// First all votes go, in one `reconfig`. Then the highest member's pod and its volume, as a StatefulSet takes away its highest ordinal, then the next.
+/// Removes all votes in one `reconfig`, then each member's pod and volume. Goes from the highest ordinal down, as a StatefulSet does.
 pub(super) fn shrink(thought: &mut Rehearsal, s: &Situation<'_>, to: u16) {
     let mut leaving: Vec<MyId> = s.status.members.iter().map(|member| member.myid).filter(|myid| u16::from(*myid) > to).collect();
     leaving.sort_unstable_by(|a, b| b.cmp(a));
@@ -63,7 +65,7 @@ pub(super) fn shrink(thought: &mut Rehearsal, s: &Situation<'_>, to: u16) {
     }
 }
 
-/// A member that already runs without a vote (an operation ended there) is still waited for: the step looks before it acts.
+/// Adds a step that starts a member. If an interrupted operation left it running without a vote, the step only waits for it.
 fn start(thought: &mut Rehearsal, s: &Situation<'_>, myid: MyId) {
     let replicas = u16::from(myid);
     thought.start(Step::StartMember { myid, pod: pod(s, myid) }, myid, JOIN_S);
@@ -80,7 +82,8 @@ fn take_votes(thought: &mut Rehearsal, s: &Situation<'_>, voters: &[MyId]) {
     thought.writes("reconfig".into(), voters.iter().map(|myid| DiffLine::Removed(format!("server.{myid} participant"))).collect());
 }
 
-/// A member that somebody stopped beside us has no pod any more, and its volume is a spare one.
+/// Adds steps that stop a member and delete its volumes. A member that was scaled away externally has no pod, and its volume is a spare
+/// one.
 fn stop(thought: &mut Rehearsal, s: &Situation<'_>, myid: MyId) {
     let replicas = u16::from(myid);
     let here = member(s, myid);
@@ -113,7 +116,7 @@ fn write_replicas(thought: &mut Rehearsal, s: &Situation<'_>, from: u16, to: u16
     thought.writes(object, lines);
 }
 
-/// The pod of a member, by the StatefulSet's own rule.
+/// Returns the name that the StatefulSet gives the member's pod.
 fn pod(s: &Situation<'_>, myid: MyId) -> String {
     format!("{}-{}", s.stateful_set, myid.saturating_sub(1))
 }

@@ -56,7 +56,7 @@ fn what_an_ended_operation_left_half_done_is_taken_up_where_it_stands() {
     assert_eq!(words(&joined.scale(5)), ["check", "start 4", "start 5", "give 4+5", "watch"]);
     assert_eq!(words(&joined.scale(3)), ["check", "stop 4", "delete data-orders-3", "watch"]);
     assert!(joined.scale(5).writes.iter().all(|write| !write.lines.iter().any(|line| format!("{line:?}").contains("replicas: 3"))));
-    // Four voters, or two, are left by earlier releases only.
+    // Only earlier releases leave two or four voters.
     assert_eq!(words(&ensemble(4).scale(3)), ["check", "take 4", "stop 4", "delete data-orders-3", "watch"]);
     assert_eq!(words(&ensemble(2).scale(3)), ["check", "start 3", "give 3", "watch"]);
 }
@@ -87,7 +87,7 @@ fn each_obstacle_is_named() {
     assert_eq!(crate::plan::scale::obstacle(&ensemble(3).situation()), None);
 }
 
-/// Every way between the sizes, under every leader, with and without a joiner that was left behind.
+/// Returns every pair of sizes under every leader, with and without a leftover member that has no vote.
 fn ways() -> Vec<(Example, u16)> {
     let mut all = Vec::new();
     for voters in 1..=9 as MyId {

@@ -1,4 +1,4 @@
-//! The way from one image to another, step by step, and what is written on it.
+//! The steps and writes of an image change.
 
 use super::super::{
     DiffLine, Situation, Step,
@@ -7,7 +7,7 @@ use super::super::{
 };
 use crate::{Member, kubernetes::image::split};
 
-/// Writing the image until the controller has seen it.
+/// Time from writing the image until the controller has observed it.
 const WRITE_S: u16 = 2;
 /// pravega's status follows its StatefulSet every 30 s (measured: 31 s for three members).
 const OPERATOR_S: u16 = 30;
@@ -18,7 +18,7 @@ pub(super) fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, version: &str
         Some(size) => {
             thought.quiet(Step::WriteImage { object: size.object.clone(), image: image.to_owned() }, WRITE_S);
             thought.writes(in_namespace(s, &size.object), owner_lines(s, image));
-            // Drawn is the member of the highest number, with which the operator begins; the others follow in the same step.
+            // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
             let first = s.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
             let about_s = OPERATOR_S.saturating_add((s.status.members.len() as u16).saturating_mul(back_s(s)));
             thought.restart(Step::AwaitRollout { object: size.object.clone(), version: version.to_owned() }, first, about_s);
@@ -27,7 +27,7 @@ pub(super) fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, version: &str
             let object = format!("StatefulSet {}", s.stateful_set);
             thought.quiet(Step::WriteImage { object: object.clone(), image: image.to_owned() }, WRITE_S);
             thought.writes(in_namespace(s, &object), own_lines(s, version, image));
-            // Who serves by the very image already stays as it is: a way back touches only the one that left it.
+            // Skip members that already serve with this image, so that a rollback only touches those that were upgraded.
             let has_it =
                 |member: &Member| member.state.serves() && member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image));
             those(thought, s, |member| !has_it(member));
@@ -36,7 +36,7 @@ pub(super) fn rehearse(thought: &mut Rehearsal, s: &Situation<'_>, version: &str
     thought.quiet(Step::Watch { seconds: s.pace.watch_s }, s.pace.watch_s);
 }
 
-/// `Kind namespace/name` from `Kind name`.
+/// Converts `Kind name` to `Kind namespace/name`.
 fn in_namespace(s: &Situation<'_>, object: &str) -> String {
     let (kind, name) = object.split_once(' ').unwrap_or((object, ""));
     format!("{kind} {}/{name}", s.status.name.namespace)

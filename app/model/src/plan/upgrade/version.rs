@@ -1,5 +1,7 @@
-//! What a change from one version of ZooKeeper to another means. Data written by a newer minor release is not promised to be read by an older
-//! one, and upgrades are documented from one minor release to the next.
+//! Classifies a change between two ZooKeeper versions.
+//!
+//! An older minor release isn't guaranteed to read the data of a newer one, and upgrades are only documented between consecutive minor
+//! releases.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,25 +10,25 @@ use crate::{
     plan::GuardOutcome,
 };
 
-/// Servers from before this cannot be upgraded to 3.5 and later (ZooKeeper's FAQ of upgrades): their snapshots are read wrongly there.
+/// Older servers can't be upgraded to 3.5 or later, which misreads their snapshots (ZooKeeper's upgrade FAQ).
 const FIRST_TO_LEAVE_3_4: Number = (3, 4, 6);
 const AFTER_3_4: Number = (3, 5, 0);
 
-/// What a change of version means.
+/// The kind of a version change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VersionChange {
-    /// The image is the one in the template already.
+    /// The template already has this image.
     SameImage,
-    /// Another image of the version that runs.
+    /// A different image of the running version.
     Same,
     /// A newer patch of the same minor release.
     Patch,
     /// The next minor release.
     Minor,
-    /// Over one minor release or more.
+    /// Skips at least one minor release.
     Skips,
-    /// Another major release.
+    /// A newer major release.
     Major,
     /// From before 3.4.6 to 3.5 or later.
     TooOld,
@@ -34,12 +36,12 @@ pub enum VersionChange {
     PatchBack,
     /// An older minor or major release.
     Back,
-    /// One of the two is not known as a number.
+    /// One of the versions is missing or can't be parsed.
     Unknown,
 }
 
 impl VersionChange {
-    /// From the version that runs to another one.
+    /// Classifies the change from the running version to `to`.
     pub fn between(from: Option<&str>, to: &str) -> Self {
         let (Some(from), Some(to)) = (from.and_then(number), number(to)) else { return Self::Unknown };
         match (from, to) {
@@ -59,7 +61,7 @@ impl VersionChange {
         }
     }
 
-    /// What it means for a plan.
+    /// Returns the guard outcome for this kind of change.
     pub const fn outcome(self) -> GuardOutcome {
         match self {
             Self::SameImage | Self::TooOld | Self::Back => GuardOutcome::Blocks,

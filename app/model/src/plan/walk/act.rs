@@ -1,4 +1,4 @@
-//! What an act of the panel does to the world, and how one knows that it is done.
+//! Applies effects to the world, and detects their completion.
 
 use super::{
     deed::Act,
@@ -12,7 +12,7 @@ const fn place(id: MyId) -> usize {
 }
 
 impl Act {
-    /// Does it; `None` where somebody else has changed what it was planned on, so that the operation fails.
+    /// Applies the effect. Returns `None` if the state that it was planned on was changed externally, which fails the operation.
     pub fn begun(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
         match self {
@@ -31,7 +31,7 @@ impl Act {
                 next.end(place(*id));
                 throw_away(&mut next.servers[place(*id)]);
             }
-            // Somebody may have taken some away beside the panel; nobody may have added any.
+            // An external scale-down is tolerated, but a scale-up isn't.
             Self::StopAll(members) => (next.stopped, next.wanted) = (Some(*members), (world.wanted <= *members).then_some(0)?),
             Self::StartAll(members) => (next.stopped, next.wanted) = (None, written(world.wanted, 0, *members)?),
             Self::Tell(members) => next.wanted = *members,
@@ -40,7 +40,7 @@ impl Act {
         Some(next)
     }
 
-    /// Whether what it was for has come about; `false` where it never will.
+    /// Returns `Some(true)` once the effect is complete, `Some(false)` if it never will be, and `None` while it is pending.
     pub fn is_done(&self, world: &World) -> Option<bool> {
         let runs = |server: &Server| server.pod == Pod::Runs && world.holds(true);
         let is_gone = |server: &Server| server.pod == Pod::Missing;
@@ -69,8 +69,8 @@ impl Act {
         (is_done || fails).then_some(is_done)
     }
 
-    /// What the panel does while it waits: it takes the votes of members that are gone for good and left them behind, and old pods that cannot start, before
-    /// which no new one is made.
+    /// Does what the engine does while it waits: removes a vote left by a departed member, or deletes a stuck old pod that blocks a
+    /// rollout.
     pub fn helped(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
         let has_left = |at: &usize| *at >= world.wanted && world.servers[*at].votes && world.servers[*at].pod == Pod::Missing;
@@ -84,7 +84,7 @@ impl Act {
     }
 }
 
-/// A number over the one that was there when it was planned, unless it is so already.
+/// Changes the replicas from `from` to `to`, unless the target is already reached. Returns `None` on a conflict.
 fn written(now: usize, from: usize, to: usize) -> Option<usize> {
     let is_so = if to > from { now >= to } else { now <= to };
     if is_so { Some(now) } else { (now == from).then_some(to) }

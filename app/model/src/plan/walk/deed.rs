@@ -1,4 +1,4 @@
-//! What people ask for, and what each plan does about it, in the few acts that the world knows.
+//! The actions that users request, and the mapping from plan steps to effects on the world.
 
 use super::{
     super::{GuardFact, Plan, RestartBy, Step, example::Example, pod_template, repair, replace, scale, start, stop},
@@ -13,7 +13,7 @@ use crate::{
 pub enum Deed {
     Restart,
     RestartByOwner,
-    /// Another pod template, by which servers come up or do not.
+    /// A change to a working or a broken pod template.
     Template(Template),
     Scale(u16),
     Repair,
@@ -22,7 +22,7 @@ pub enum Deed {
     Start,
 }
 
-/// A step, as far as it changes anything or has to be waited for.
+/// A plan step, reduced to what it changes or waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Act {
     Restart(MyId),
@@ -37,15 +37,15 @@ pub enum Act {
     StopAll(usize),
     StartAll(usize),
     AwaitServing,
-    /// An operator is told how many members there shall be, and has them join or leave.
+    /// Sets the operator's size, so that it adds or removes members.
     Tell(usize),
-    /// Whoever runs the ensemble replaces all pods, for another template or because it was told to restart them.
+    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` is the equivalent for a triggered restart.
     AwaitPods,
     AwaitRestart,
 }
 
 impl Deed {
-    /// Everything but Create and Delete.
+    /// Returns every modelled action. Create and Delete aren't modelled.
     pub fn all(places: usize) -> impl Iterator<Item = Self> {
         let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= places).map(Self::Scale);
         let members = (1..=places as MyId).map(Self::Replace);
@@ -67,7 +67,7 @@ impl Deed {
         }
     }
 
-    /// What stands in its way once it is under way.
+    /// Returns the blocker that applies while the action is running.
     pub fn obstacle(self, seen: &Example) -> Option<GuardFact> {
         let s = seen.situation();
         match self {
@@ -81,7 +81,7 @@ impl Deed {
         }
     }
 
-    /// What a step of its plan does; none where it only looks.
+    /// Returns the effect of a plan step, or `None` if the step only observes.
     pub fn act(self, step: &Step) -> Option<Act> {
         let all = |myid: &MyId, also: &[MyId]| [&[*myid], also].concat();
         Some(match step {

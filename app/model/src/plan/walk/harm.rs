@@ -1,4 +1,4 @@
-//! What must never come of anything that the panel does.
+//! The safety properties that Menagerie must never violate.
 
 use super::{
     deed::Deed,
@@ -12,30 +12,30 @@ use crate::MyId;
 pub enum Harm {
     /// Committed data is gone.
     Data,
-    /// The quorum went, and no plan had said so.
+    /// The quorum was lost without a warning in the plan.
     Quorum,
-    /// An even number of voters where there was an odd one.
+    /// The number of voters went from odd to even.
     EvenVoters,
-    /// Several servers have a template by which none has served.
+    /// Several servers have an unverified template.
     Unproven,
-    /// Data goes that was said to stay.
+    /// Data that the plan promised to retain is lost.
     NotKept,
-    /// A volume was deleted that a member may need.
+    /// A volume that a member may need was deleted.
     Volume,
-    /// Most members serve, or rest with all their data, and no deed leads back to all.
+    /// A majority is serving, or is stopped with its data, but no sequence of actions restores full health.
     NoWayOut,
 }
 
-/// What an operation did wrong by this act.
+/// Returns the violation that an operation caused by changing `before` to `after`.
 pub fn done(before: &World, after: &World, operation: &Operation) -> Option<Harm> {
-    // Whoever replaces the pods begins at once.
+    // An owner starts replacing pods immediately.
     let rolled = after.rolled().filter(|_| before.rolled().is_none());
     let then = rolled.as_ref().unwrap_or(after);
     let goes = |id: &MyId| {
         let at = usize::from(*id) - 1;
         before.servers[at].pod == Pod::Runs && then.servers[at].pod != Pod::Runs
     };
-    // A volume may go while a leader has as much, and its member is neither wanted nor votes, or is the one to be replaced.
+    // A volume may only be deleted while there is a quorum, and if its member is being replaced or is scaled away without a vote.
     let may_go = |at: usize| operation.deed == Deed::Replace(myid(at)) || at >= after.wanted && !after.servers[at].votes;
     let is_thrown_away = |at: usize| {
         let (was, is) = (before.servers[at], after.servers[at]);
@@ -54,7 +54,7 @@ pub fn done(before: &World, after: &World, operation: &Operation) -> Option<Harm
     }
 }
 
-/// Wanted voters with data that are out, and have or will have a template by which none has served.
+/// Counts the desired voters with data that are down and have, or will get, an unverified template.
 fn unproven(world: &World) -> usize {
     let is_unproven = |ordinal: &usize| match world.servers[*ordinal] {
         Server { data: Data::Nothing, .. } | Server { votes: false, .. } => false,
@@ -65,7 +65,7 @@ fn unproven(world: &World) -> usize {
     (0..world.wanted).filter(is_unproven).count()
 }
 
-/// Whether all data of voters outlives their pods.
+/// Returns whether the data of every voter outlives its pod.
 pub fn keeps_all(world: &World) -> bool {
     world.servers.iter().all(|server| !server.votes || server.data == Data::Nothing || server.disk == Disk::Stays)
 }

@@ -1,4 +1,4 @@
-//! Things of which there are many alike, each known by its number.
+//! Deduplicates values and identifies each by an index.
 
 use std::{
     collections::{HashMap, hash_map::Entry},

@@ -1,4 +1,4 @@
-//! What breaks, or is done past this panel, and costs an ensemble that is well neither its data nor its quorum.
+//! Faults and external changes that a healthy ensemble survives with its data and quorum.
 
 use super::{
     server::{Data, Disk, Pod, Template},
@@ -6,19 +6,19 @@ use super::{
 };
 
 impl World {
-    /// A node is drained, as far as the budget allows: all others run.
+    /// Drains a node, if the PodDisruptionBudget allows it, which requires all other pods to be running.
     pub fn drained(&self, ordinal: usize) -> Option<Self> {
         let others_run = (0..self.wanted).all(|other| self.servers[other].pod == Pod::Runs);
         let mut gone = self.clone();
         gone.end(ordinal);
         let mut next = self.clone();
         next.servers[ordinal].pod = Pod::Ending;
-        // What lies in a lone pod is lost by the drain alone.
+        // Skip drains that would by themselves destroy the only copy of ephemeral data.
         let is_kept = self.servers[ordinal].disk == Disk::Stays || gone.holds(false);
         (ordinal < self.wanted && others_run && is_kept && gone.bears_replacing()).then_some(next)
     }
 
-    /// A node is gone, and the volume with it. What keeps its data in the pod is made anew elsewhere.
+    /// Loses a node together with its volume. A pod with ephemeral data is recreated elsewhere.
     pub fn burnt(&self, ordinal: usize) -> Option<Self> {
         let mut next = self.clone();
         next.end(ordinal);
@@ -30,8 +30,9 @@ impl World {
         self.costs_nothing(ordinal, next)
     }
 
-    /// Somebody deletes the claim of its volume, which is gone as soon as no pod uses it. That matters where all pods may end at once, as by a stop, and
-    /// none is allowed before members have served by the newest template.
+    /// Deletes a claim, whose volume disappears as soon as no pod uses it.
+    ///
+    /// This only matters if all pods can terminate at once, as in a stop, and a stop requires the newest template to be verified.
     pub fn unclaimed(&self, ordinal: usize) -> Option<Self> {
         let (mut next, server) = (self.clone(), self.servers[ordinal]);
         let has_volume = server.disk == Disk::Stays && server.data != Data::Nothing;
@@ -46,7 +47,7 @@ impl World {
         (may_matter && has_volume && then.are_enough(|server| server.data != Data::Nothing)).then_some(next)
     }
 
-    /// Somebody writes one member fewer, past this panel. An operator goes no further down than it can.
+    /// Scales down by one outside Menagerie. An operator doesn't go below its minimum.
     pub fn scaled_beside(&self) -> Option<Self> {
         let ordinal = self.wanted.checked_sub(1)?;
         let mut next = self.clone();
@@ -64,7 +65,7 @@ impl World {
         (runs && next.holds(false) && next.bears_replacing() && !next.clone().settled().has_lost).then_some(next)
     }
 
-    /// Whether the quorum stays although somebody goes on replacing pods by a newer template.
+    /// Returns whether the quorum survives the next pod deletion of a running rollout.
     fn bears_replacing(&self) -> bool {
         self.rolled().is_none_or(|next| next.holds(false))
     }

@@ -1,4 +1,4 @@
-//! What can come of a state by one move. Each world is looked at once, whatever goes on in it.
+//! The transitions between states. Each world is analysed once, whichever operation runs in it.
 
 use std::{collections::HashMap, rc::Rc};
 
@@ -15,15 +15,15 @@ use super::{
 pub enum Move {
     Asked(Deed),
     Acted,
-    /// The same by answers from before the last move.
+    /// The operation advanced using poll results from before the last transition.
     ActedLate,
-    /// The operation ended here: aborted, failed, or paused for ever.
+    /// The operation was aborted, failed or was paused forever.
     GivenUp,
-    /// Whoever makes the pods did what is due about this one.
+    /// Kubernetes or the operator took the next step for this pod.
     Tended(usize),
-    /// The next pod went to come back by the newest template.
+    /// A rollout deleted the next pod.
     Rolled,
-    /// Its server was killed before it gave up its vote.
+    /// The server was killed before it gave up its vote.
     Killed(usize),
     Drained(usize),
     Burnt(usize),
@@ -32,7 +32,7 @@ pub enum Move {
 }
 
 impl Move {
-    /// Nobody may count on it.
+    /// Returns whether this is a fault, which a recovery path must not rely on.
     pub const fn is_bad_luck(self) -> bool {
         matches!(self, Self::Killed(_)) || self.costs_luck()
     }
@@ -42,7 +42,7 @@ impl Move {
     }
 }
 
-/// A world, what the panel does in it, and how often something may still break.
+/// A world, the operation running in it, and the number of faults that may still occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub world: usize,
@@ -54,11 +54,11 @@ pub struct Moves {
     panel: Panel,
     pub worlds: Ids<World>,
     pub operations: Ids<Operation>,
-    /// By world.
+    /// A cache, keyed by world ID.
     around: HashMap<usize, Rc<Around>>,
 }
 
-/// What can come of a world, whatever the panel does in it.
+/// The facts about a world that don't depend on the running operation.
 struct Around {
     sight: Sight,
     by_itself: Vec<(Move, usize)>,
@@ -85,7 +85,7 @@ impl Moves {
         all
     }
 
-    /// What a panel does that takes the answers from before the last move for those of now.
+    /// Advances the operation using the poll results of state `before`. Only applies with `Bug::TrustsStalePolls`.
     pub fn late(&mut self, before: State, here: State) -> Option<State> {
         if self.panel.fault != Some(Fault::TrustsOldAnswers) {
             return None;

@@ -1,4 +1,6 @@
-//! The panel: what it lets people ask for, and an operation, one act after the other. Before each that takes something away it looks again, as the engine does.
+//! A model of Menagerie, which accepts requests and runs operations one effect at a time.
+//!
+//! Like the real engine, it rechecks the guards before each destructive effect.
 
 use super::{
     super::{GuardFact, GuardOutcome, example::Example},
@@ -12,50 +14,50 @@ use crate::{MyId, Quorum};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
     pub deed: Deed,
-    /// What is left to do, the next one first.
+    /// The remaining effects, in order.
     left: Vec<Act>,
-    /// The first is done, and its effect waited for.
+    /// Whether the first effect has been applied and is being awaited.
     has_begun: bool,
-    /// Members of whom the plan said that the ensemble stops while they restart, and somebody confirmed it.
+    /// The members whose restart stops the ensemble, which the user accepted with the plan.
     pub stops: Vec<MyId>,
 }
 
-/// A panel that lacks some of its guards is a panel with a fault that was found once.
+/// The engine under test. Disabling parts of it reproduces known bugs.
 #[derive(Clone, Copy)]
 pub struct Panel {
     pub without: fn(&GuardFact) -> bool,
-    /// Deeds that nobody can ask for.
+    /// Selects the actions that users can't request.
     pub lacks: fn(Deed) -> bool,
     pub fault: Option<Fault>,
 }
 
-/// Faults that were in no guard.
+/// Bugs that can't be modelled by ignoring a guard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Voters are counted, and not what they weigh.
+    /// Voters are counted without their weights.
     CountsHeads,
     /// Voters without a pod are not counted.
     CountsPods,
-    /// Each vote changes by a `reconfig` of its own.
+    /// Each vote is changed in a separate `reconfig`.
     VotesOneByOne,
-    /// Votes are given to whoever was there a while ago.
+    /// Servers are promoted without checking that they still run.
     TrustsJoiners,
-    /// Answers count that are older than what was done to a pod since.
+    /// Poll results are used although a pod has changed since.
     TrustsOldAnswers,
-    /// Volumes are deleted without asking whose they are by now.
+    /// Volumes are deleted without checking whether a member uses them now.
     TrustsOldPlans,
-    /// Nobody takes the votes of servers that were killed before they gave them up.
+    /// The votes of servers that were killed before giving them up are never removed.
     LeavesVotes,
-    /// Nobody takes pods away that cannot start, before which their operator makes no new one.
+    /// Stuck pods that block an operator's rollout are never deleted.
     LeavesPods,
-    /// No template is put back.
+    /// The template is never rolled back.
     KeepsTemplate,
 }
 
 impl Panel {
     pub const WHOLE: Self = Self { without: |_| false, lacks: |_| false, fault: None };
 
-    /// The world as it looks to a panel that counts its voters wrongly.
+    /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.
     pub fn sees(&self, mut world: World) -> World {
         match self.fault {
             Some(Fault::CountsHeads) => world.weights = &[],
@@ -65,7 +67,7 @@ impl Panel {
         world
     }
 
-    /// What people may ask for, and what is begun then.
+    /// Returns the actions that users may request, each with the operation that it starts.
     pub fn asked(&self, sight: &Sight, seen: &Example) -> Vec<(Deed, Operation)> {
         let is_offered = |(deed, obstacle): &&(Deed, Option<GuardFact>)| !(self.lacks)(*deed) && obstacle.as_ref().is_none_or(self.without);
         sight.obstacles.iter().filter(is_offered).filter_map(|(deed, _)| Some((*deed, self.begun(*deed, seen)?))).collect()
@@ -89,7 +91,7 @@ impl Panel {
         }
     }
 
-    /// What an operation does next, by what the panel sees: nothing while it waits or a guard holds it.
+    /// Advances the operation based on `view`. Returns `None` while it is waiting or a guard blocks it.
     pub fn goes_on(&self, world: &World, operation: &Operation, sight: &Sight) -> Option<(World, Option<Operation>)> {
         let Some(act) = operation.left.first() else { return Some((world.clone(), None)) };
         if !operation.has_begun {
@@ -114,7 +116,7 @@ impl Panel {
             Act::DeleteVolume(_) if self.fault == Some(Fault::TrustsOldPlans) => return true,
             Act::DeleteVolume(at) if is_ours(*at) => return false,
             Act::GiveVotes(all) if self.fault != Some(Fault::TrustsJoiners) && !all.iter().all(runs) => return false,
-            // Whoever serves is taken away only while the others do without it, and none of them is out.
+            // A serving member is only stopped if the others have a quorum without it and none of them is down.
             Act::Restart(id) | Act::ReplaceMember(id) if sight.decisive.contains(id) && !operation.stops.contains(id) => {
                 Some(GuardFact::QuorumStops { pods: vec![] })
             }

@@ -1,4 +1,4 @@
-//! All states that can be reached, by which moves, what harm was done on the way, and from where there is a way back.
+//! The graph of reachable states, with its violations and the states that can recover.
 
 use super::{
     deed::Deed,
@@ -14,9 +14,9 @@ use super::{
 pub struct Paths {
     moves: Moves,
     states: Ids<State>,
-    /// By which move each was reached first.
+    /// For each state, the state and transition that first reached it.
     first: Vec<Option<(usize, Move)>>,
-    /// From where each is reached without bad luck.
+    /// For each state, the states that reach it without a fault.
     before: Vec<Vec<usize>>,
     harm: Option<(usize, Harm)>,
 }
@@ -28,7 +28,7 @@ impl Paths {
         Self { moves, states, first: vec![None], before: vec![vec![]], harm: None }
     }
 
-    /// Everything that can come of this world.
+    /// Explores every state reachable from `world`, up to the first violation.
     pub fn from(world: World, luck: u8, panel: Panel) -> Self {
         let mut paths = Self::begin(world, luck, panel);
         let mut at = 0;
@@ -45,13 +45,13 @@ impl Paths {
         paths
     }
 
-    /// One of the many ways that things may go, by this seed: for ensembles that have too many states.
+    /// Follows one random path, for ensembles with too many states to explore.
     pub fn by_chance(world: World, luck: u8, panel: Panel, mut seed: u64, moves_made: usize) -> Self {
         let mut paths = Self::begin(world, luck, panel);
         let mut at = 0;
         for _ in 0..moves_made {
             let all = paths.moves.from(paths.states[at]);
-            // Numerical Recipes' constants; the high bits are the random ones.
+            // A linear congruential generator, whose high bits are the most random.
             seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             if all.is_empty() {
                 break;
@@ -88,13 +88,13 @@ impl Paths {
         self.moves.worlds.iter()
     }
 
-    /// The first harm that was done, and how it came to it.
+    /// Returns the first violation, including unrecoverable states, with its trace.
     pub fn harm(&self) -> Option<(Harm, String)> {
         let (at, harm) = self.harm.or_else(|| Some((self.without_a_way_out()?, Harm::NoWayOut)))?;
         Some((harm, self.story(at) + &self.obstacles(at)))
     }
 
-    /// Harm that was done by a move.
+    /// Returns the first violation that a transition caused, with its trace.
     pub fn done(&self) -> Option<(Harm, String)> {
         self.harm.map(|(at, harm)| (harm, self.story(at)))
     }
@@ -131,7 +131,7 @@ impl Paths {
         lines.join("\n")
     }
 
-    /// What keeps people from each deed there.
+    /// Formats the blocker of each action in this state.
     fn obstacles(&self, at: usize) -> String {
         let (world, seen) = (self.world(at), seen(self.world(at)));
         Deed::all(world.servers.len()).map(|deed| format!("\n{deed:?}: {:?}", deed.plan(&seen).obstacle())).collect()

@@ -1,4 +1,4 @@
-//! What becomes of pods by the rules of their StatefulSet's controller, the kubelet and the operator.
+//! The pod lifecycle, as driven by the StatefulSet controller, the kubelet and the operator.
 
 use super::{
     server::{Data, Disk, Pod, Server, Template},
@@ -6,7 +6,7 @@ use super::{
 };
 
 impl World {
-    /// A pod goes, and what does not outlive it goes with it.
+    /// Removes a pod, along with any data that doesn't outlive it.
     pub fn end(&mut self, ordinal: usize) {
         let server = &mut self.servers[ordinal];
         (server.pod, server.by) = (Pod::Missing, Template::Proven);
@@ -18,7 +18,7 @@ impl World {
         }
     }
 
-    /// What is due about this pod next. One that does not start is left alone.
+    /// Applies the next lifecycle step to a pod. A stuck pod is left alone.
     pub fn tended(&self, ordinal: usize) -> Option<Self> {
         let (mut next, pod) = (self.clone(), self.servers[ordinal].pod);
         match pod {
@@ -35,14 +35,14 @@ impl World {
         Some(next)
     }
 
-    /// The same of a server that is killed before it has given up its vote: clients were connected to it for longer than it has to stop.
+    /// Removes a pod before its server has given up its vote, as happens if clients stay connected beyond the grace period.
     pub fn killed(&self, ordinal: usize) -> Option<Self> {
         let mut next = self.clone();
         next.end(ordinal);
         (self.maker == Maker::Pravega && self.servers[ordinal].pod == Pod::Runs && self.may_go(ordinal)).then_some(next)
     }
 
-    /// Whoever replaces the pods for a newer template takes the next one away, the highest first.
+    /// Deletes the next pod of the owner's rollout, the highest ordinal first.
     pub fn rolled(&self) -> Option<Self> {
         let mut next = self.clone();
         let is_old = |ordinal: &usize| self.servers[*ordinal].by != self.newest;
@@ -55,7 +55,7 @@ impl World {
         (!matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Ending)).then_some(next)
     }
 
-    /// Another template. Of the one that was the newest it is known by now whether members serve by it.
+    /// Sets a new template. The previous one becomes verified if a member serves with it, and bad otherwise.
     pub fn write(&mut self, template: Template) {
         let has_served = self.servers.iter().any(|server| server.pod == Pod::Runs && server.by == Template::New);
         for server in self.servers.iter_mut().filter(|server| server.by == Template::New) {
@@ -64,7 +64,7 @@ impl World {
         self.newest = template;
     }
 
-    /// A template by which members serve is proven, once nobody has to replace others by it.
+    /// Marks the newest template as verified once members serve with it and no rollout is pending.
     pub fn prove(&mut self) {
         let runs = |ordinal: usize| self.servers[ordinal].pod == Pod::Runs && self.servers[ordinal].by == Template::New;
         let is_proven = if self.maker == Maker::Panel { (0..self.wanted).any(runs) } else { (0..self.wanted).all(runs) };
@@ -80,18 +80,18 @@ impl World {
         if newest == Template::Bad || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;
         } else if maker == Maker::Pravega && (!server.votes || server.data == Data::Nothing) {
-            // It asks the others for its vote.
+            // The server requests its vote from the others, which needs a quorum.
             server.votes = holds.then_some(true)?;
         }
         Some(())
     }
 
-    /// Whether all below this one are Ready, where that matters.
+    /// Returns whether all lower ordinals are Ready. Always true with parallel pod management.
     fn are_ready(&self, below: usize) -> bool {
         self.has_no_order() || self.servers[..below].iter().all(Server::is_ready)
     }
 
-    /// Whether it is not wanted, and its turn to go: the highest first, where that matters.
+    /// Returns whether the pod is beyond the replicas and next to terminate. With ordered pod management, the highest goes first.
     fn may_go(&self, ordinal: usize) -> bool {
         let are_gone = || self.servers[ordinal + 1..].iter().all(|server| server.pod == Pod::Missing);
         ordinal >= self.wanted && (self.has_no_order() || self.are_ready(self.wanted) && are_gone())

@@ -1,4 +1,4 @@
-//! The world as the panel sees it, in the words in which plans are made.
+//! Converts a world into the ensemble status that plans use.
 
 use super::{
     super::example::{Example, ensemble},
@@ -10,7 +10,7 @@ use crate::{
     ensemble::{finding::Finding, storage::Place},
 };
 
-/// Members are whoever is wanted, votes or has a pod.
+/// Returns Menagerie's view of the world. A server is a member if it is within the replicas, votes or has a pod.
 pub fn seen(world: &World) -> Example {
     let is_member = |(ordinal, server): (usize, &Server)| ordinal < world.wanted || server.votes || server.pod != Pod::Missing;
     let is_there = world.servers.iter().enumerate().map(is_member).collect::<Vec<_>>();

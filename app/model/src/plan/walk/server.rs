@@ -1,50 +1,49 @@
-//! One server: its pod, its data, and where that lies.
+//! A modelled ZooKeeper server with its pod, data and storage.
 
 use std::fmt;
 
-/// The pod of a server.
+/// The state of a server's pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pod {
     Missing,
-    /// Marked for deletion, by somebody who drains its node; its server answers yet.
+    /// Marked for deletion by a node drain. The server still responds.
     Ending,
-    /// Its server does not come up.
+    /// The server fails to start.
     Stuck,
-    /// Its port is open, and it has not joined the others.
+    /// The port is open, but the server hasn't joined the quorum.
     Starts,
     Runs,
 }
 
-/// What a server has of everything that was committed.
+/// A server's copy of the committed data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Data {
     Nothing,
-    /// What was committed while it was away is missing.
+    /// Lacks the writes committed while the server was down.
     Old,
     All,
 }
 
-/// Where that lies.
+/// A server's storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// On a volume.
+    /// A volume.
     Stays,
-    /// On a volume whose claim somebody has deleted: it goes with the pod.
+    /// A volume whose claim was deleted. It disappears with the pod.
     Goes,
-    /// On a volume that went with its node, and no pod starts on what is left of it.
+    /// A volume that was lost with its node. No pod can start on its claim.
     Lost,
-    /// In the pod.
     InPod,
 }
 
-/// Templates, by what has come of them.
+/// A pod template, classified by whether it works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Template {
-    /// Members serve by it.
+    /// Members have served with it.
     Proven,
-    /// They would, and none has yet.
+    /// It works, but no member has served with it yet.
     New,
-    /// No server comes up by it.
+    /// No server starts with it.
     Bad,
 }
 
@@ -54,18 +53,18 @@ pub struct Server {
     pub data: Data,
     pub disk: Disk,
     pub votes: bool,
-    /// The template by which its pod was made.
+    /// The template from which the pod was created.
     pub by: Template,
 }
 
 impl Server {
-    /// As Kubernetes calls it.
+    /// Returns whether Kubernetes considers the pod Ready.
     pub const fn is_ready(&self) -> bool {
         matches!(self.pod, Pod::Starts | Pod::Runs)
     }
 }
 
-/// In a story only what is not as usual.
+/// Leaves out default values to keep traces short.
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:?} {:?}", self.pod, self.data)?;

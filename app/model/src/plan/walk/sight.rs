@@ -1,4 +1,4 @@
-//! What the panel makes of a world, worked out once for all that may go on in it.
+//! The engine's view of a world, computed once for all operations in it.
 
 use super::{
     super::{GuardFact, example::Example},
@@ -10,9 +10,8 @@ use crate::{MyId, Quorum};
 pub struct Sight {
     pub world: World,
     pub quorum: Quorum,
-    /// Voters without whom the others hold no quorum.
+    /// The voters without which the others have no quorum.
     pub decisive: Vec<MyId>,
-    /// What stands in the way of each deed.
     pub obstacles: Vec<(Deed, Option<GuardFact>)>,
 }
 

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::ensemble::finding::DownCause;
 
-/// What it is, how often something may break, and no fewer states than can come of it.
+/// A name, the initial world, the fault budget, and the minimum number of states that must be reached.
 type Ground = (&'static str, World, u8, usize);
 
 fn own(voters: usize) -> World {
@@ -61,7 +61,8 @@ fn nor_does_it_where_others_make_the_pods() {
         ("three of which one has no say", others(&[1, 1, 0]), 1, 500),
     ];
     are_harmless(grounds, Panel::WHOLE);
-    // Five have many states. A restart by their owner is one more template to them, and what a stop does three show.
+    // Five members have many states, so two actions are left out: a restart by the owner is just another template change, and three members
+    // cover stopping.
     let grounds = [
         ("five of pravega's operator", pravega(5), 1, 10_000),
         ("five of pravega's operator with their data in the pods", pravega(5).in_pods(), 1, 1_000),

@@ -1,43 +1,43 @@
-//! What is so, whoever looks: servers with their pods and their data, and what ZooKeeper does about the data. As small as it can be, so that every state
-//! is reached.
+//! The true state of the modelled ensemble: its servers, their pods and data, and ZooKeeper's replication.
+//!
+//! The model is minimal, so that every state can be explored.
 
 use super::server::{Data, Disk, Pod, Server, Template};
 use crate::MyId;
 
-/// Whoever has the pods made, and replaces them.
+/// The controller that creates and replaces the pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Maker {
-    /// This panel. Kubernetes makes the pods all at once, and replaces none for a new template.
+    /// Kubernetes creates the pods in parallel, and doesn't replace them for a new template.
     Panel,
-    /// pravega's operator: one pod after the other, each only while all others are Ready. A server asks for its vote as it starts, and gives it up as it
-    /// goes for good.
+    /// Pods are handled one at a time, and only while all others are Ready. A server requests its vote at startup and gives it up when it
+    /// is scaled away.
     Pravega,
-    /// Stackable's operator: all at once, and for a new template the highest goes first, whoever else is away.
+    /// Pods are created in parallel. A rollout starts with the highest ordinal, even if others are down.
     Stackable,
-    /// Nobody that this panel knows: a plain StatefulSet, in which a pod is Ready as soon as its port is open.
+    /// A third-party StatefulSet, whose pods are Ready as soon as their port is open.
     Others,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub maker: Maker,
-    /// By ordinal.
+    /// Indexed by ordinal.
     pub servers: Vec<Server>,
-    /// What each weighs in a vote, by the committed configuration; one where nothing is said.
+    /// The voter weights of the committed configuration. Missing entries count as one.
     pub weights: &'static [u64],
-    /// A server without any data may vote for another one, and so begin anew.
+    /// Whether servers without data can elect each other, and so start an empty ensemble.
     pub founds: bool,
-    /// How many the StatefulSet wants.
     pub wanted: usize,
-    /// How many it had, while it is stopped on purpose.
+    /// The previous size, while the ensemble is deliberately stopped.
     pub stopped: Option<usize>,
     pub newest: Template,
-    /// Something that was committed is gone for good.
+    /// Whether committed data is permanently lost.
     pub has_lost: bool,
 }
 
 impl World {
-    /// All is well, and `places` servers could be.
+    /// Creates a healthy ensemble that can grow to `max_servers`.
     pub fn of(maker: Maker, voters: usize, places: usize) -> Self {
         let (disk, by) = (Disk::Stays, Template::Proven);
         let server = |ordinal| match ordinal < voters {
@@ -57,7 +57,7 @@ impl World {
         }
     }
 
-    /// The same with all data in the pods.
+    /// Moves all data into the pods.
     pub fn in_pods(mut self) -> Self {
         self.servers.iter_mut().for_each(|server| server.disk = Disk::InPod);
         self
@@ -72,18 +72,18 @@ impl World {
         self.servers.iter().enumerate().filter(|(_, server)| server.votes && which(server)).map(|(ordinal, _)| weight(ordinal)).sum()
     }
 
-    /// Whether these are more than half of the votes.
+    /// Returns whether the selected servers have more than half of the voting weight.
     pub fn are_enough(&self, which: impl Fn(&Server) -> bool) -> bool {
         2 * self.weigh(which) > self.weigh(|_| true)
     }
 
-    /// Whether those that run have the quorum. Those that are ending run `yet`.
+    /// Returns whether the running servers form a quorum.
     pub fn holds(&self, yet: bool) -> bool {
         let runs = |server: &Server| server.pod == Pod::Runs || yet && server.pod == Pod::Ending;
         self.are_enough(|server| runs(server) && (self.founds || server.data != Data::Nothing))
     }
 
-    /// Whether all that are wanted serve and vote, and nobody else does.
+    /// Returns whether all desired servers serve and vote, and no others do.
     pub fn is_whole(&self) -> bool {
         let fits = |(ordinal, server): (usize, &Server)| match ordinal < self.wanted {
             true => server.votes && server.pod == Pod::Runs,
@@ -92,7 +92,8 @@ impl World {
         self.holds(false) && self.servers.iter().enumerate().all(fits)
     }
 
-    /// A majority elects whoever among it has most, and fills everybody who runs. Clients write on, so that whoever is away falls behind.
+    /// Simulates ZooKeeper: a quorum elects its most up-to-date member, which syncs every running server. Clients keep writing, so the
+    /// others fall behind.
     pub fn settled(mut self) -> Self {
         self.prove();
         if self.holds(true) {

@@ -1,4 +1,4 @@
-//! From every state in which a change can end, some deed other than a deletion leads back, as long as the others have a quorum.
+//! Tests that every state in which a change can end is recoverable without a deletion, as long as the other members have a quorum.
 
 use crate::{
     MyId,
@@ -14,7 +14,7 @@ fn tick(before: &str, after: &str) -> SettingChange {
     SettingChange { key: SettingKey::InitLimit, before: Some(before.into()), after: Some(after.into()) }
 }
 
-/// Plans that would bring all wanted members to serve, of those that may be asked for.
+/// Returns the allowed actions that would bring all desired members back into service.
 fn ways(example: &Example) -> Vec<&'static str> {
     let before = || Before { revision: Some("a".into()), settings: vec![tick("1", "30")], ..Before::default() };
     let lost: Vec<MyId> = example.status.members.iter().filter(|member| !member.state.serves()).map(|member| member.myid).collect();

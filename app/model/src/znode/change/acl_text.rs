@@ -1,15 +1,15 @@
-//! ACLs as people type them.
+//! Parses ACLs from user input.
 
 use super::ZnodeFault;
 use crate::znode::Acl;
 
-/// The longest ACL that can be typed.
+/// The maximum length of the input.
 const MAX_BYTES: usize = 256_000;
 
-/// Parses one entry per line, or several that commas or spaces separate, as zkCli takes them.
+/// Parses one entry per line, or several separated by commas or spaces, as zkCli does.
 ///
-/// An ID may contain both, as X.509 names do. So a line is split only between a complete entry and another `scheme:`.
-/// A fault never quotes what may be a password.
+/// An ID may contain both separators, as X.509 names do, so a line is only split between a complete entry and another `scheme:`. Errors
+/// never quote text that may be a password.
 pub fn parse_acl(text: &str) -> Result<Vec<Acl>, ZnodeFault> {
     if text.len() > MAX_BYTES {
         return Err(ZnodeFault::TooLong { bytes: text.len() as u64, most: MAX_BYTES as u64 });

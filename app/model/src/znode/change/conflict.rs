@@ -2,15 +2,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::plan::DiffLine;
 
-/// Somebody else wrote while this was being written.
+/// A concurrent write that happened while the user was editing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conflict {
-    /// The version that the znode has now.
+    /// The znode's current version.
     pub version: i32,
-    /// What they changed; nothing where what was read first is not known any more.
+    /// The other writer's changes. Empty if the original data is no longer known.
     pub theirs: Vec<DiffLine>,
-    /// What saving would change now.
+    /// The changes that saving would make now.
     pub own: Vec<DiffLine>,
-    /// Both changes in one text, where they are apart.
+    /// The text with both changes, if they don't overlap.
     pub merged: Option<String>,
 }

@@ -2,30 +2,30 @@ use serde::{Deserialize, Serialize};
 
 use crate::{access::Verb, audit::AuditAction};
 
-/// What is done to a znode.
+/// An action on a znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeDeed {
-    /// A child is created.
+    /// Creates a child.
     Create,
-    /// Its data is changed.
+    /// Replaces the data.
     Write,
-    /// Its ACL is changed, or that of everything below it, too.
+    /// Replaces the ACL, optionally for the whole subtree.
     Acl,
-    /// How much may stand at and below it is limited, or no longer.
+    /// Sets or removes the subtree's quota.
     Quota,
-    /// It is copied with everything below it.
+    /// Copies the subtree.
     Copy,
-    /// It gets another path, with everything below it.
+    /// Moves the subtree.
     Move,
-    /// It is deleted, alone or with everything below it.
+    /// Deletes the znode, optionally with its subtree.
     Delete,
-    /// A batch of its children is deleted, each with everything below it.
+    /// Deletes a batch of children, each with its subtree.
     Clear,
 }
 
 impl ZnodeDeed {
-    /// All of them, in the order of the menu.
+    /// All actions, in menu order.
     pub const ALL: [ZnodeDeed; 8] = [
         ZnodeDeed::Write,
         ZnodeDeed::Create,
@@ -37,7 +37,7 @@ impl ZnodeDeed {
         ZnodeDeed::Delete,
     ];
 
-    /// The word in addresses.
+    /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
         match self {
             ZnodeDeed::Create => "create",
@@ -51,12 +51,11 @@ impl ZnodeDeed {
         }
     }
 
-    /// The deed with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|deed| deed.key() == key)
     }
 
-    /// What the znode that it begins with must allow.
+    /// Returns the verb required on the selected znode.
     pub const fn verb(self) -> Verb {
         match self {
             ZnodeDeed::Create | ZnodeDeed::Write | ZnodeDeed::Acl | ZnodeDeed::Quota => Verb::ZnodeWrite,
@@ -65,7 +64,6 @@ impl ZnodeDeed {
         }
     }
 
-    /// How the audit calls it.
     pub const fn action(self) -> AuditAction {
         match self {
             ZnodeDeed::Create => AuditAction::CreateZnode,

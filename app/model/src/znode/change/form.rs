@@ -1,4 +1,4 @@
-//! What is typed to change a znode, and the change that it means.
+//! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,26 +10,25 @@ use crate::{
     znode::{Acl, ZnodePath},
 };
 
-/// How data is typed.
+/// The format in which the user enters data.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Written {
-    /// As it stands.
+    /// Text, stored verbatim.
     #[default]
     Text,
-    /// The same, if it is JSON.
+    /// Text that must be valid JSON.
     Json,
-    /// As pairs of hexadecimal digits.
+    /// Pairs of hexadecimal digits.
     Hex,
-    /// Null if nothing is typed, and text otherwise.
+    /// Null if the input is empty, and text otherwise.
     Null,
 }
 
 impl Written {
-    /// All of them.
     pub const ALL: [Written; 4] = [Written::Text, Written::Json, Written::Hex, Written::Null];
 
-    /// The word in forms.
+    /// Returns the value used in forms.
     pub const fn key(self) -> &'static str {
         match self {
             Written::Text => "text",
@@ -39,7 +38,7 @@ impl Written {
         }
     }
 
-    /// The bytes that a text means.
+    /// Converts the input to the bytes to store.
     pub fn read(self, text: &str) -> Result<Vec<u8>, ZnodeFault> {
         match self {
             Written::Text | Written::Null => Ok(text.as_bytes().to_vec()),
@@ -52,31 +51,30 @@ impl Written {
     }
 }
 
-/// Everything as it was typed. Junk is refused when it is read, with its field.
+/// The raw form input. Invalid values are rejected on conversion, with the field that holds them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ZnodeForm {
-    /// The znode; of a new one the parent.
+    /// The znode, or the parent of a new one.
     pub path: String,
-    /// The name of a new one.
+    /// The name of a new znode.
     pub name: String,
-    /// [`ZnodeMode`] of a new one.
+    /// The [`ZnodeMode`] of a new znode.
     pub mode: String,
-    /// Its time to live in seconds; empty for none.
+    /// The TTL of a new znode in seconds. Empty for none.
     pub ttl: String,
-    /// Data.
     pub data: String,
-    /// [`Written`]: how it is typed.
+    /// The [`InputFormat`] of `data`.
     pub written: String,
-    /// The data as it was read first, to tell what others changed.
+    /// The data when editing began, used to show concurrent changes.
     pub was: String,
-    /// `crlf` where its lines end so: browsers send all of them so.
+    /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers always submit CRLF.
     pub lines: String,
-    /// Entries of an ACL, one a line, like `world:anyone:cdrwa`.
+    /// ACL entries, one per line, such as `world:anyone:cdrwa`.
     pub acl: String,
-    /// Of a quota: [`QuotaLimit::Znodes`]; empty for none, like the next ones.
+    /// [`QuotaLimit::Znodes`]. Empty means no limit, as for the other quota fields.
     pub znodes: String,
-    /// [`QuotaLimit::Bytes`], also as `10M`.
+    /// [`QuotaLimit::Bytes`]. Accepts quantities such as `10M`.
     pub bytes: String,
     /// [`QuotaLimit::HardBytes`].
     #[serde(rename = "hardBytes")]
@@ -88,38 +86,38 @@ pub struct ZnodeForm {
     pub version: String,
     /// The `czxid` that was read, like `0x100000002`.
     pub czxid: String,
-    /// The highest `czxid` that was seen below it.
+    /// The highest `czxid` that was seen in the subtree.
     pub newest: String,
-    /// Where a copy goes, or the znode itself.
+    /// The destination of a copy or a move.
     pub to: String,
-    /// `yes` for everything below it, too.
+    /// `yes` to include the subtree.
     pub below: String,
-    /// How many children are deleted at most.
+    /// The maximum number of children to delete.
     pub batch: String,
-    /// How many znodes were seen there.
+    /// The number of znodes that were seen in the subtree.
     pub count: String,
     /// `yes` if an ACL may lock Menagerie out.
     pub lockout: String,
     /// `yes` if the page promised an undo.
     pub undoable: String,
-    /// The name, where somebody else keeps the znode.
+    /// The znode's name, typed to confirm a change to a znode that a session or an operator owns.
     pub typed: String,
-    /// Why.
+    /// The user's reason for the change.
     pub reason: String,
 }
 
 type Wrong = (Field, FieldFault);
 
 impl ZnodeForm {
-    /// The value of `written` if the data is too large to show.
+    /// The value of `format` if the data is too large to show.
     pub const FILE_ONLY: &str = "file";
 
-    /// Whether only a file can replace the data.
+    /// Returns whether only a file can replace the data.
     pub fn needs_file(&self) -> bool {
         self.written == Self::FILE_ONLY
     }
 
-    /// The change that it means, with the bytes of a file where one was sent.
+    /// Validates the form and converts it to a change. An uploaded `file` takes the place of `data`.
     pub fn change(&self, deed: ZnodeDeed, file: Option<Vec<u8>>) -> Result<ZnodeChange, Wrong> {
         let path = path(Field::Path, &self.path)?;
         Ok(match deed {
@@ -151,18 +149,17 @@ impl ZnodeForm {
         })
     }
 
-    /// Returns what was read before the change was asked for.
+    /// Returns the `czxid`s that were read before the change was requested.
     pub fn seen(&self) -> Result<Seen, Wrong> {
         Ok(Seen { czxid: zxid(&self.czxid)?, newest: zxid(&self.newest)? })
     }
 
-    /// The text with the line ends that the znode has.
+    /// Converts `text` to the znode's line endings.
     pub fn lines_of(&self, text: &str) -> String {
         let plain = text.replace("\r\n", "\n");
         if self.lines == "crlf" { plain.replace('\n', "\r\n") } else { plain }
     }
 
-    /// How its data is typed.
     pub fn written(&self) -> Written {
         Written::ALL.into_iter().find(|written| written.key() == self.written).unwrap_or_default()
     }
@@ -184,7 +181,7 @@ impl ZnodeForm {
         if acl.is_empty() { Err((Field::Acl, FieldFault::Missing)) } else { Ok(acl) }
     }
 
-    /// What is typed for a limit of a quota.
+    /// Returns the input for a quota limit.
     pub fn limit(&self, limit: QuotaLimit) -> &str {
         match limit {
             QuotaLimit::Znodes => &self.znodes,
@@ -199,7 +196,7 @@ impl ZnodeForm {
         let read = |(limit, typed): (QuotaLimit, &str)| {
             let field = Field::Quota(limit);
             if !limit.is_of_bytes() {
-                // Servers before 3.7 read no larger number, and stumble over it.
+                // Servers before 3.7 fail on a count that doesn't fit into an `i32`.
                 let znodes = u64::try_from(number::<i32>(field, typed)?);
                 return znodes.map(|znodes| (limit, znodes)).map_err(|_| (field, FieldFault::NotANumber { value: typed.to_owned() }));
             }

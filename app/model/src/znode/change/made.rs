@@ -6,57 +6,51 @@ use crate::{
     znode::ZnodePath,
 };
 
-/// A znode with everything below it.
+/// A summary of a znode and its descendants.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Below {
-    /// Znodes, with itself.
+    /// The number of znodes, including the root.
     pub count: u64,
-    /// Bytes of data.
+    /// The total size of their data.
     pub bytes: u64,
-    /// Those that are ephemeral.
+    /// The number of ephemeral znodes.
     pub ephemeral: u64,
-    /// The first of them.
+    /// The first paths of the subtree.
     pub first: Vec<ZnodePath>,
-    /// The highest `czxid` among them.
+    /// The highest `czxid` in the subtree.
     pub newest: Option<Zxid>,
 }
 
-/// The znodes that were read before a change was asked for. The change applies to no others.
+/// The identity of the znodes that were read before a change was requested. The change applies to no others.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Seen {
     /// The `czxid` of the znode itself.
     pub czxid: Option<Zxid>,
-    /// The highest `czxid` below it.
+    /// The highest `czxid` in its subtree.
     pub newest: Option<Zxid>,
 }
 
-/// The children of a parent, after a batch of them was deleted.
+/// The child counts after deleting one batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cleared {
     pub deleted: u64,
-    /// Those that stay: newer ones, and those with too many, ephemeral or unreadable znodes.
+    /// Children that stay: newer ones, and those with too many, ephemeral or unreadable znodes.
     pub skipped: u64,
-    /// Those that wait for the next batch.
+    /// Children left for the next batch.
     pub remaining: u64,
 }
 
-/// A change that was made from here.
+/// A change that was made through Menagerie.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeChanged {
-    /// Its number in the audit.
+    /// The number of its audit entry.
     pub number: i64,
-    /// When.
     pub at: Timestamp,
-    /// By whom.
     pub actor: String,
-    /// What was done.
     pub action: AuditAction,
-    /// To which znode.
     pub path: ZnodePath,
-    /// How it ended.
     pub result: AuditResult,
-    /// Whether it can be undone, as long as nobody wrote since.
+    /// Whether it can be undone, provided that nothing has been written since.
     pub undoable: bool,
-    /// Whether it was.
     pub undone: bool,
 }

@@ -1,23 +1,22 @@
 use serde::{Deserialize, Serialize};
 
-/// How a znode lives. Ephemeral ones end with the session that creates them, and none of Menagerie's lasts.
+/// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are short-lived.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeMode {
-    /// Until it is deleted.
+    /// Exists until it is deleted.
     #[default]
     Persistent,
-    /// The same, with a growing number after its name.
+    /// Persistent, with an increasing counter appended to its name.
     Sequential,
-    /// Until its last child is gone.
+    /// Exists until its last child is deleted.
     Container,
 }
 
 impl ZnodeMode {
-    /// All of them.
     pub const ALL: [ZnodeMode; 3] = [ZnodeMode::Persistent, ZnodeMode::Sequential, ZnodeMode::Container];
 
-    /// The word in forms and requests.
+    /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {
         match self {
             ZnodeMode::Persistent => "persistent",
@@ -26,7 +25,6 @@ impl ZnodeMode {
         }
     }
 
-    /// The mode with that word.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|mode| mode.key() == key)
     }

@@ -2,115 +2,132 @@ use serde::{Deserialize, Serialize};
 
 use crate::znode::{PathFault, ZnodePath};
 
-/// Why a znode cannot be changed as it was asked.
+/// The reason why a znode can't be changed as requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeObstacle {
-    /// It has this version by now.
-    Changed { version: i32 },
+    /// The znode was modified, and now has this version.
+    Changed {
+        version: i32,
+    },
     /// The znode that was read has been deleted, and another created at its path.
     Recreated,
-    /// There is one of that path already.
+    /// The path already exists.
     Exists,
-    /// Its parent is missing.
     NoParent,
-    /// Its parent is ephemeral, and those have no children.
+    /// The parent is ephemeral, so it can't have children.
     EphemeralParent,
-    /// It has children.
-    NotEmpty { children: u64 },
-    /// At and below it are so many znodes, not as many as were seen.
-    Others { count: u64 },
-    /// More than are changed at once.
-    TooMany { most: u64 },
-    /// More bytes than are held at once.
-    TooManyBytes { most: u64 },
-    /// Below `/zookeeper` stands what the ensemble keeps for itself.
+    NotEmpty {
+        children: u64,
+    },
+    /// The subtree now has `count` znodes, which differs from what the user saw.
+    Others {
+        count: u64,
+    },
+    /// Too many znodes for one change.
+    TooMany {
+        most: u64,
+    },
+    /// Too much data to hold at once.
+    TooManyBytes {
+        most: u64,
+    },
+    /// `/zookeeper` is reserved for the ensemble itself.
     Reserved,
-    /// It would go into itself.
+    /// The destination is inside the source.
     Within,
-    /// Its name must be typed: somebody else keeps it.
-    Kept { by: Keeper },
-    /// Its name must be typed: its children would be deleted.
+    /// The user must confirm by typing the name, because the znode has an owner.
+    Kept {
+        by: Keeper,
+    },
+    /// The user must confirm by typing the name, because children would be deleted.
     Unconfirmed,
-    /// It has no children that could be deleted, and so many that stay.
-    NothingToClear { skipped: u64 },
-    /// The servers know no such identity, or nobody to give the permissions to.
+    /// No child can be deleted. `skipped` counts those that stay.
+    NothingToClear {
+        skipped: u64,
+    },
+    /// The servers reject an identity in the ACL, or have no identity to grant the permissions to.
     BadAcl,
-    /// The servers hide a part of the ACL, which cannot be copied.
+    /// The servers mask part of the ACL, so it can't be copied.
     HiddenAcl,
     /// The ACL may leave Menagerie without READ or ADMIN, and that was not confirmed.
     LocksOut,
-    /// A quota does not let it grow.
+    /// The change would exceed a quota.
     Quota,
-    /// It has a quota, and ZooKeeper counts by one alone on the way down from the root.
+    /// The znode already has a quota, and ZooKeeper supports only one on any path from the root.
     HasQuota,
-    /// It has no quota that could be removed.
+    /// There is no quota to remove.
     NoQuota,
-    /// The ensemble has no quorum, so it takes no writes.
+    /// The ensemble has no quorum, so it accepts no writes.
     ReadOnly,
-    /// The servers do not offer it: containers need 3.5, and times to live a setting.
+    /// The servers lack the feature: containers need 3.5, and TTLs must be enabled.
     NotOffered,
-    /// What was there before the change was not kept, or has been forgotten.
+    /// The state before the change wasn't stored, or has expired.
     NotKept,
-    /// The plan promised an undo, which can't be kept.
+    /// The plan promised an undo, which is no longer possible.
     NoUndo(NoUndo),
     /// The change failed, or its outcome is unknown.
     NotCompleted,
-    /// It was undone already, or something else was written since.
+    /// The change was already undone, or something else has been written since.
     Superseded,
-    /// So many of the znodes are changed, and the rest is not.
-    Partly { done: u64, all: u64 },
-    /// The change was made, but the counters of this parent and so many more were not carried over.
-    CountersBehind { more: u64 },
-    /// The connection broke before the answer: what became of it cannot be told.
+    /// Only `done` of `all` znodes were changed.
+    Partly {
+        done: u64,
+        all: u64,
+    },
+    /// The change was made, but the sequence counters of this parent and `more` others weren't carried over.
+    CountersBehind {
+        more: u64,
+    },
+    /// The connection broke before the response, so the outcome is unknown.
     Unknown,
 }
 
-/// Who keeps a znode that a person is about to change.
+/// The owner of a znode that a user is about to change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Keeper {
-    /// A client's session: it is ephemeral.
+    /// A client session, because the znode is ephemeral.
     Session,
-    /// An operator, for which it is a record.
+    /// An operator that stores its state in the znode.
     Operator,
 }
 
-/// What is wrong with something typed about a znode.
+/// Invalid input for a znode change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeFault {
     /// A path that ZooKeeper refuses.
     Path(PathFault),
-    /// No JSON; where it ends to be.
+    /// Invalid JSON, with the position of the error.
     Json { line: u32, column: u32 },
-    /// No pairs of hexadecimal digits.
+    /// Not pairs of hexadecimal digits.
     Hex,
-    /// A batch of no children, or of too many.
+    /// The batch size is zero or too large.
     BatchSize,
-    /// No base64.
+    /// Invalid base64.
     Base64,
-    /// An entry of an ACL that is none.
+    /// A malformed ACL entry.
     Acl { entry: String },
     /// A digest entry without a hash.
     NotADigest,
-    /// A line of a file that is no exported znode, and why where that is known.
+    /// A line of a file isn't an exported znode. Includes the cause, if known.
     Line { line: u32, fault: Option<Box<ZnodeFault>> },
-    /// The znode with this position in a JSON document, counted from 1.
+    /// An error in the znode at this position of a JSON document, counted from 1.
     Entry { number: u32, fault: Box<ZnodeFault> },
     /// A file that can't be imported.
     File(FileFault),
     /// More bytes than a znode may hold.
     TooLong { bytes: u64, most: u64 },
-    /// A write of so many bytes, which the ensemble doesn't take.
+    /// A write that is larger than the ensemble accepts.
     AboveMaxBuffer { path: ZnodePath, bytes: u64 },
 }
 
-/// Why a file, or a part of it, can't be imported.
+/// The reason why a file, or a part of it, can't be imported.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FileFault {
-    /// It has no znodes.
+    /// The file has no znodes.
     Empty,
     /// A snapshot or a transaction log.
     ServerData,
@@ -120,13 +137,13 @@ pub enum FileFault {
     Archive,
     /// XML or HTML.
     Xml,
-    /// No known kind.
+    /// An unrecognised format.
     Unknown,
-    /// It can't be read or unpacked to its end.
+    /// The file is truncated or corrupt.
     Damaged,
     /// Neither UTF-8 nor UTF-16.
     Encoding,
-    /// More than so many bytes, unpacked.
+    /// The decompressed size exceeds the limit, in bytes.
     TooLarge { most: u64 },
     /// More JSON values than fit into memory.
     TooManyValues,
@@ -136,9 +153,9 @@ pub enum FileFault {
     WrongValue { key: String },
     /// One path with two different contents.
     Duplicate { path: String },
-    /// A line of zkui that deletes.
+    /// A deletion line of zkui.
     Deletion,
-    /// The file goes to another path, and this znode isn't below its first one.
+    /// The file is imported to another path, and this znode isn't below the file's first one.
     Outside { path: String },
 }
 
@@ -149,24 +166,24 @@ impl ZnodeFault {
     }
 }
 
-/// Why a change can't be undone.
+/// The reason why a change can't be undone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NoUndo {
-    /// It has more znodes or data than are stored.
+    /// The change has too many znodes or too much data to store.
     TooLarge,
-    /// It touches `znodes.secret`.
+    /// The change touches `znodes.secret`.
     Secret,
     /// An ACL hides data or digests.
     Unreadable,
-    /// It only deletes ephemeral znodes.
+    /// The change only deletes ephemeral znodes.
     Ephemeral,
     /// Clients deleted or changed all of its znodes first, so it deleted none.
     NothingDeleted,
 }
 
 impl NoUndo {
-    /// The word in answers.
+    /// Returns the value used in API responses.
     pub const fn key(self) -> &'static str {
         match self {
             NoUndo::TooLarge => "too_large",

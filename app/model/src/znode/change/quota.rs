@@ -4,25 +4,25 @@ use serde::{Deserialize, Serialize};
 
 use crate::znode::ZnodePath;
 
-/// What a quota limits.
+/// One of the limits of a quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QuotaLimit {
-    /// Znodes above which the servers warn in their log.
+    /// The znode count above which servers log a warning.
     Znodes,
-    /// Bytes above which they warn.
+    /// The size above which servers log a warning.
     Bytes,
-    /// Bytes above which they reject writes, where they enforce quotas.
+    /// The size above which servers reject writes, if they enforce quotas.
     HardBytes,
-    /// Znodes above which they do.
+    /// The znode count above which servers reject writes, if they enforce quotas.
     HardZnodes,
 }
 
 impl QuotaLimit {
-    /// All of them, in the order of ZooKeeper's record.
+    /// All limits, in the order of ZooKeeper's quota record.
     pub const ALL: [QuotaLimit; 4] = [QuotaLimit::Znodes, QuotaLimit::Bytes, QuotaLimit::HardBytes, QuotaLimit::HardZnodes];
 
-    /// The word in forms and requests.
+    /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {
         match self {
             QuotaLimit::Znodes => "znodes",
@@ -32,7 +32,6 @@ impl QuotaLimit {
         }
     }
 
-    /// Whether it is about bytes.
     pub const fn is_of_bytes(self) -> bool {
         matches!(self, QuotaLimit::Bytes | QuotaLimit::HardBytes)
     }
@@ -41,17 +40,16 @@ impl QuotaLimit {
 /// The limits that are set.
 pub type QuotaLimits = BTreeMap<QuotaLimit, u64>;
 
-/// A quota, and what stands at and below its znode.
+/// A quota, and the usage of its subtree.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quota {
-    /// The znode that has it.
+    /// The znode on which the quota is set.
     pub path: ZnodePath,
-    /// How much may stand there.
     pub limits: QuotaLimits,
     /// The version of these limits.
     pub version: i32,
-    /// Znodes that do; nothing where the servers do not tell.
+    /// The current znode count, if the servers report it.
     pub znodes: Option<u64>,
-    /// Their bytes.
+    /// The current size, if the servers report it.
     pub bytes: Option<u64>,
 }

@@ -1,4 +1,4 @@
-//! Names: how long each driver's may be, what else is named after them, and what templates would misread; and the storage class.
+//! Validates ensemble and StorageClass names: length per driver, derived names, and names that templates would misread.
 
 use super::not_offered;
 use crate::{
@@ -11,7 +11,6 @@ use crate::{
 /// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63 characters.
 const NAME_LIMIT: u8 = 52;
 
-/// The most characters of an ensemble's name.
 pub(super) const fn limit(driver: Option<DriverKind>) -> u8 {
     match driver {
         Some(DriverKind::Stackable) => stackable::NAME_LIMIT,
@@ -19,13 +18,13 @@ pub(super) const fn limit(driver: Option<DriverKind>) -> u8 {
     }
 }
 
-/// The names that must be free: its own, and that of its StatefulSet where an operator calls it otherwise.
+/// Returns the names that must be unused: the ensemble's, and the StatefulSet's if the operator names it differently.
 pub(super) fn names_of(name: &EnsembleName, driver: Option<DriverKind>) -> Vec<EnsembleName> {
     let below = (driver == Some(DriverKind::Stackable)).then(|| EnsembleName { name: stackable::stateful_set(&name.name), ..name.clone() });
     std::iter::once(name.clone()).chain(below).collect()
 }
 
-/// OpenSaola pastes names into YAML as they are; Stackable's operator wants a letter first.
+/// Applies the driver's naming rules. OpenSaola pastes names into YAML unquoted, and the Stackable operator requires a leading letter.
 pub(super) fn text(name: &str, driver: Option<DriverKind>) -> Result<(), FieldFault> {
     if driver == Some(DriverKind::Stackable) && !name.starts_with(|c: char| c.is_ascii_lowercase()) {
         return Err(FieldFault::Label(LabelFault::LetterFirst));
@@ -34,8 +33,10 @@ pub(super) fn text(name: &str, driver: Option<DriverKind>) -> Result<(), FieldFa
     if misread { Err(FieldFault::NotText { value: name.to_owned() }) } else { Ok(()) }
 }
 
-/// Nothing typed means the cluster's default, where it has one; OpenSaola is told its name, because there an empty one stands for nothing. Without
-/// a known cluster there is nothing to check against.
+/// Validates the StorageClass, unless the cluster is unknown.
+///
+/// Empty input selects the cluster's default class, if it has one. OpenSaola gets that class by name, because an empty name doesn't select
+/// the default there.
 pub(super) fn storage_class(
     form: &CreateForm,
     cluster: Option<&ClusterOffer>,
@@ -45,7 +46,7 @@ pub(super) fn storage_class(
     let (typed, needs_name) = (form.storage_class.trim(), driver == Some(DriverKind::OpenSaola));
     let mut classes = cluster.storage_classes.iter();
     let name = match typed {
-        // Where classes may not be seen, whoever types knows better; there usually is a default one.
+        // Trust the user if the classes can't be listed. Most clusters have a default class.
         "" if !cluster.sees_classes && !needs_name => return Ok(None),
         "" => &classes.find(|class| class.default).ok_or(FieldFault::Missing)?.name,
         typed if !cluster.sees_classes || classes.any(|class| class.name == typed) => typed,

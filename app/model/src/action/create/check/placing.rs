@@ -1,5 +1,7 @@
-//! Whether the nodes of the cluster could take what is typed, told at the field that speaks against most of them. Where nodes may be added nothing is
-//! refused: the plan warns.
+//! Checks that the cluster's nodes can run the new ensemble.
+//!
+//! The error is reported on the field that rules out the most nodes. If the cluster can add nodes, nothing is rejected and the plan warns
+//! instead.
 
 use crate::{
     action::{
@@ -24,7 +26,7 @@ pub(super) fn placing(spec: &CreateSpec, nodes: &[Node]) -> Option<CreateFault> 
     Some(CreateFault { field: Field::Pod(PodKey::AntiAffinity), fault })
 }
 
-/// A cluster whose nodes take nothing at all is the wrong cluster.
+/// Returns the field to report the error on. That is the cluster if its nodes accept no pods at all.
 fn field(fit: &NodeFit) -> Field {
     match fit.misfits.first().map(|(why, _)| why) {
         Some(Misfit::Label { .. }) => Field::Pod(PodKey::NodeSelector),

@@ -60,7 +60,7 @@ fn checked(form: &CreateForm) -> Result<(EnsembleName, CreateSpec), Vec<CreateFa
     check(form, &offer(), |name| (name.name == "taken").then(|| "StatefulSet taken".into()), |_| None)
 }
 
-/// The one fault of a form that is otherwise right.
+/// Applies `change` to a valid form and returns the single resulting error.
 fn fault(change: impl FnOnce(&mut CreateForm)) -> (Field, FieldFault) {
     only_fault(form(), change)
 }

@@ -1,27 +1,27 @@
-//! What an operator cannot carry out by its number, or not without harm.
+//! Scaling that an operator can't perform, or can't perform safely.
 
 use serde::{Deserialize, Serialize};
 
 use super::super::super::{Guard, GuardFact, Situation};
 use crate::ensemble::driver::{DriverKind, OwnerSize};
 
-/// The stop hook of pravega's image waits for clients for 30 s before it gives up the vote, and needs some more for that.
+/// The stop hook of pravega's image waits 30 s for clients, and then needs more time to give up the vote.
 const ENOUGH_S: u32 = 60;
 
-/// Why another number would cost an ensemble with static lists of servers its data or its quorum.
+/// The reason why scaling an ensemble with static server lists would lose its data or its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StaticList {
-    /// Two empty members would outvote the one that has the data (run: of 55 znodes 5 were left).
+    /// Two empty members would outvote the one with the data (observed: 5 of 55 znodes were left).
     FromOne,
-    /// Its operator restarts all members, and while their lists differ they do not always agree (run: from three to four the last two stayed outside
-    /// when the third had led, and from four to three nobody served twice).
+    /// The operator restarts all members, which don't always form a quorum while their lists differ. Observed: from three to four, the last
+    /// two stayed outside if the third had been the leader; from four to three, there were two complete outages.
     Differing,
-    /// Nothing restarts the members, so that none reads the new list.
+    /// Nothing restarts the members, so none reads the new list.
     NotRead,
 }
 
-/// Stackable's operator writes each member a list of all servers, which it reads at its start.
+/// Blocks scaling under the Stackable operator, which gives each member a full server list that is only read at startup.
 pub(in super::super) fn static_lists(s: &Situation<'_>) -> Option<Guard> {
     let size = s.size.filter(|size| size.driver == DriverKind::Stackable)?;
     let why = match size.declared {
@@ -32,7 +32,8 @@ pub(in super::super) fn static_lists(s: &Situation<'_>) -> Option<Guard> {
     Some(Guard::blocks(GuardFact::ListsStatic { object: size.object.clone(), stateful_set: s.stateful_set.to_owned(), why }))
 }
 
-/// Where a member is stopped before it gave up its vote, the vote has to be taken from it afterwards; until then it counts as lost.
+/// Warns if a member would be killed before it gives up its vote. The vote must then be removed afterwards, and counts as a down voter
+/// until then.
 pub(in super::super) fn short_grace(s: &Situation<'_>, size: &OwnerSize, to: u16) -> Option<Guard> {
     size.declared.filter(|from| to < *from)?;
     let seconds = s.membership.grace_s.filter(|seconds| *seconds < ENOUGH_S)?;

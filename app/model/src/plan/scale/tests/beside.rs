@@ -1,4 +1,4 @@
-//! Voters that do not serve, and whom the very change removes or brings back.
+//! Tests for non-serving voters that scaling removes or brings back.
 
 use super::warned;
 use crate::plan::{
@@ -16,10 +16,10 @@ fn a_lost_voter_can_be_scaled_away_while_the_others_keep_the_quorum() {
         assert_eq!(words(&plan)[1], "take 5+4");
     }
     assert_eq!(ensemble(3).led_by(2).down(3).scale(1).verdict, PlanVerdict::Warned);
-    // One that stays lost is an obstacle, whatever else goes.
+    // A voter that would remain down still blocks.
     assert!(matches!(ensemble(5).down(3).scale(3).obstacle(), Some(GuardFact::VoterDown { myid: 3, .. })));
     assert!(matches!(ensemble(5).down(5).scale(7).obstacle(), Some(GuardFact::VoterDown { myid: 5, .. })));
-    // Some size can be asked for, so the deed is on offer.
+    // The action is offered as long as some size is allowed.
     assert_eq!(obstacle(&ensemble(5).down(5).situation()), None);
     assert!(matches!(obstacle(&ensemble(5).down(1).led_by(2).situation()), Some(GuardFact::VoterDown { myid: 1, .. })));
 }
@@ -45,6 +45,6 @@ fn without_a_quorum_the_voters_that_somebody_stopped_can_be_brought_back_and_not
     assert_eq!(words(&back), ["check", "start 2", "start 3", "watch"]);
     assert_eq!(healed(&beside.status, 3), [1, 2, 3]);
     assert_eq!(beside.scale(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }), "a vote is taken by a quorum");
-    // A member that is down stays an obstacle.
+    // A member that is down still blocks.
     assert!(ensemble(3).scaled_beside(1).down(1).scale(3).obstacle().is_some());
 }

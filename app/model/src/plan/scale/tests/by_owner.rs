@@ -1,4 +1,4 @@
-//! Where an operator carries the change out.
+//! Tests for scaling through an operator.
 
 use super::warned;
 use crate::{
@@ -35,7 +35,7 @@ fn an_operator_is_never_told_fewer_than_three() {
 
 #[test]
 fn a_vote_that_an_operator_left_behind_is_taken_first() {
-    // Told three, with three pods, while ZooKeeper still counts five voters.
+    // Three members are declared and running, but ZooKeeper still counts five voters.
     let left = || ensemble(5).run_by_an_operator().scaled_beside(3).declaring(3);
     let down = left().scale(3);
     assert_eq!(down.obstacle(), None, "{:?}", down.guards);
@@ -45,7 +45,7 @@ fn a_vote_that_an_operator_left_behind_is_taken_first() {
     assert_eq!(up.obstacle(), None, "{:?}", up.guards);
     let steps = ["check", "take 4+5", "delete data-orders-3", "delete data-orders-4", "grow to 4", "grow to 5", "watch"];
     assert_eq!(words(&up), steps);
-    // While the operator is still at it, nobody else is.
+    // Blocked while the operator is still scaling.
     assert!(matches!(left().declaring(5).scale(3).obstacle(), Some(GuardFact::VoterDown { .. } | GuardFact::SizeUnsettled { .. })));
 }
 

@@ -1,4 +1,4 @@
-//! What no node could take is told at the field that speaks against most nodes.
+//! Tests that a placement error is reported on the field that rules out the most nodes.
 
 use super::*;
 use crate::{

@@ -1,14 +1,15 @@
-//! What OpenSaola v1.2.0 was seen to take: each of these inputs it called `Available`, or refused where nobody looks. None of them is sent.
-//! What the form has no field for (labels, baseline, operator, image) is written by the panel itself: `cluster/bundle/tests.rs`.
+//! Invalid input that OpenSaola v1.2.0 reports as `Available` or rejects without a visible error. Menagerie must not send any of it.
+//!
+//! Values without a form field (labels, baseline, operator, image) are set by Menagerie and covered by the bundle tests.
 
 use super::*;
 
-/// The form of a good ensemble of OpenSaola.
+/// Returns a valid form for the OpenSaola driver.
 fn good() -> CreateForm {
     CreateForm { driver: "open_saola".into(), version: "3.7.2".into(), ..form() }
 }
 
-/// Where the only fault of a form is that is good but for one input.
+/// Applies `change` to the valid form and returns the single resulting error.
 fn refused(change: impl FnOnce(&mut CreateForm)) -> (Field, FieldFault) {
     only_fault(good(), change)
 }
@@ -24,11 +25,11 @@ fn a_number_of_members_that_is_none_or_too_small_is_not_sent() {
 
 #[test]
 fn a_size_without_its_unit_or_with_one_that_kubernetes_does_not_know_is_not_sent() {
-    // The package's own form says 20 and means Gi; the platform made a volume of 20 bytes, whose pod ran.
+    // The package's own form uses 20 to mean 20 Gi, but the platform creates a 20-byte volume, and the pod runs.
     assert_eq!(refused(|f| f.storage = "20".into()), (Field::Storage, FieldFault::TooSmall { least: "64Mi".into() }));
     assert_eq!(refused(|f| f.storage = "20GB".into()), (Field::Storage, FieldFault::NotAQuantity { value: "20GB".into() }));
     assert_eq!(refused(|f| f.storage = "-20Gi".into()), (Field::Storage, FieldFault::NotAQuantity { value: "-20Gi".into() }));
-    // Four bytes: the API server refused the StatefulSet, which stood only in the ZooKeeper operator's log.
+    // Four bytes: the API server rejects the StatefulSet, which only shows in the ZooKeeper operator's log.
     assert_eq!(refused(|f| f.memory = "4".into()), (Field::Memory, FieldFault::TooSmall { least: "192Mi".into() }));
 }
 
@@ -48,17 +49,17 @@ fn nothing_that_is_necessary_may_be_missing() {
 
 #[test]
 fn a_version_without_an_image_in_the_package_is_not_sent() {
-    // It made an empty tag, which the operator filled with another image's.
+    // The package renders an empty tag, which the operator replaces with another image's tag.
     assert_eq!(refused(|f| f.version = "3.8.0".into()), (Field::Version, FieldFault::NotOffered { value: "3.8.0".into() }));
 }
 
 #[test]
 fn a_storage_class_that_is_not_there_is_not_sent() {
-    // The claims waited for it for ever.
+    // The claims would stay pending forever.
     assert_eq!(refused(|f| f.storage_class = "nope".into()), (Field::StorageClass, FieldFault::NotOffered { value: "nope".into() }));
 }
 
-/// Types a value into a field.
+/// Sets one form field.
 type Set = fn(&mut CreateForm, String);
 
 #[test]
