@@ -1,8 +1,8 @@
-//! People, roles, tokens, web sessions.
+//! Messages about users, roles, tokens, credentials and web sessions.
 
 use menagerie_model::access::{AccountKind, Bearing, Binding, Scheme, Scope, Verb};
 
-/// Their words.
+/// The access pages.
 pub struct AccessWords {
     pub title: &'static str,
     pub sections: &'static str,
@@ -12,9 +12,9 @@ pub struct AccessWords {
     pub credentials: &'static str,
     pub you: &'static str,
     pub kind: fn(AccountKind) -> &'static str,
-    /// A scope in words: `*` is everything.
+    /// A binding's scope, with `*` spelt out as "everything".
     pub scope: fn(&Binding) -> String,
-    /// The same of a scope alone.
+    /// A scope, with `*` spelt out as "everything".
     pub part: fn(&Scope) -> String,
     pub verb: fn(Verb) -> &'static str,
     pub scope_hint: &'static str,
@@ -29,10 +29,10 @@ pub struct AccessWords {
     pub why: WhyWords,
 }
 
-/// Why may I not?
+/// The page that explains why the user has or lacks a permission.
 pub struct WhyWords {
     pub title: &'static str,
-    /// On the way to it.
+    /// The text of links to this page.
     pub open: &'static str,
     pub verdict: fn(bool, Verb, &Scope) -> String,
     pub needs: fn(&[String]) -> String,
@@ -42,7 +42,7 @@ pub struct WhyWords {
     pub no_role: &'static str,
 }
 
-/// The page of people.
+/// The users page.
 pub struct People {
     pub count: fn(u64) -> String,
     pub caption: &'static str,
@@ -71,7 +71,7 @@ pub struct People {
     pub bind: &'static str,
     pub unbind: &'static str,
     pub unbind_which: fn(&str) -> String,
-    /// Which group gives a binding.
+    /// Names the group that a binding comes from.
     pub by_group: fn(&str) -> String,
     pub partial: &'static str,
     pub reset: &'static str,
@@ -84,7 +84,7 @@ pub struct People {
     pub close: &'static str,
 }
 
-/// The page of tokens.
+/// The API tokens page.
 pub struct Tokens {
     pub note: &'static str,
     pub caption: &'static str,
@@ -110,12 +110,12 @@ pub struct Tokens {
     pub submit: &'static str,
 }
 
-/// The page of the company's sign-in.
+/// The OpenID Connect page.
 pub struct Company {
     pub title: &'static str,
     pub none: &'static str,
     pub none_why: &'static str,
-    /// What people call it, its address, and the claim with the groups.
+    /// Takes the provider's display name, its issuer URL and the groups claim.
     pub well: fn(&str, &str, &str) -> String,
     pub trouble: fn(&str) -> String,
     pub rules: &'static str,
@@ -133,7 +133,7 @@ pub struct Company {
     pub add: &'static str,
     pub people: &'static str,
     pub people_caption: &'static str,
-    /// How many are shown, of how many.
+    /// Takes the number of users listed and the total.
     pub shown: fn(u64, u64) -> String,
     pub nobody: &'static str,
     pub search: &'static str,
@@ -146,7 +146,7 @@ pub struct Company {
     pub would_add: fn(&str) -> String,
 }
 
-/// The page of credentials for ensembles.
+/// The ZooKeeper credentials page.
 pub struct Credentials {
     pub unconfirmed: fn(u64) -> String,
     pub confirm: &'static str,
@@ -168,16 +168,16 @@ pub struct Credentials {
     pub scope_hint: &'static str,
     pub used_for: &'static str,
     pub used_for_hint: &'static str,
-    /// Who may do a verb.
+    /// Describes the users who hold a verb.
     pub people: fn(Verb) -> &'static str,
     pub add: &'static str,
     pub remove: &'static str,
     pub actions: &'static str,
-    /// No key is configured: what, and the way out.
+    /// The message and advice for when no encryption key is configured.
     pub no_key: [&'static str; 2],
 }
 
-/// The own web sessions and password.
+/// The page with the user's own web sessions and password.
 pub struct You {
     pub sessions: &'static str,
     pub sessions_note: &'static str,
@@ -206,7 +206,7 @@ pub struct Rules {
     pub no: &'static str,
 }
 
-/// A secret that was just made.
+/// The notice that shows a new token or password once.
 pub struct FreshWords {
     pub token: fn(&str) -> String,
     pub token_how: &'static str,

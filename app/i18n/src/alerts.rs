@@ -1,4 +1,4 @@
-//! Alerts, on pages and in messages.
+//! Messages about alerts, for pages and notifications.
 
 use menagerie_model::{
     Timestamp,
@@ -9,7 +9,6 @@ use menagerie_model::{
 
 use super::Words;
 
-/// Their words.
 pub struct AlertWords {
     pub title: &'static str,
     pub sections: &'static str,
@@ -73,18 +72,18 @@ pub struct AlertWords {
 }
 
 impl Words {
-    /// What an alert is about.
+    /// Returns the name of an alert's scope, or the product's name for a global alert.
     pub fn subject(&self, on: &Scope) -> String {
         if *on == Scope::Everything { self.shell.product.into() } else { on.to_string() }
     }
 
-    /// An alert in one line.
+    /// Formats an alert as one line.
     pub fn alert_line(&self, on: &Scope, rule: Rule, is_resolved: bool) -> String {
         let state = if is_resolved { self.alerts.resolved_word } else { (self.alerts.severity)(rule.severity()) };
         format!("[{state}] {}: {}", self.subject(on), (self.alerts.rule)(rule))
     }
 
-    /// Why it fired, and what to do.
+    /// Returns the reason that an alert fired, and advice.
     pub fn alert_said(&self, alert: &Alert, now: Timestamp) -> (String, &'static str) {
         let (w, unit) = (&self.alerts, alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit()));
         let (fact, advice) = match &alert.evidence {
@@ -95,7 +94,7 @@ impl Words {
         (fact, if advice.is_empty() { (w.advice)(alert.rule) } else { advice })
     }
 
-    /// When a rule fires.
+    /// Describes the condition under which a rule fires.
     pub fn alert_condition(&self, rule: Rule, in_force: InForce) -> String {
         let w = &self.alerts;
         let limit = rule.gauge().zip(in_force.limit).map(|(gauge, limit)| (gauge.runs_out(), (w.amount)(gauge.unit(), limit)));

@@ -1,8 +1,7 @@
-//! The audit page.
+//! Messages of the audit page.
 
 use menagerie_model::audit::{AuditAction, AuditResult, Chain};
 
-/// Its words.
 pub struct Audit {
     pub token: &'static str,
     pub title: &'static str,
@@ -24,7 +23,7 @@ pub struct Audit {
     pub after: &'static str,
     pub reason: &'static str,
     pub refusal: &'static str,
-    /// A kind of refusal or failure as a sentence; the kind itself where it has none.
+    /// The sentence for a kind of refusal or failure. Falls back to the kind itself.
     pub refusal_is: fn(&str) -> String,
     pub request: &'static str,
     pub intent: &'static str,
@@ -39,17 +38,17 @@ pub struct Audit {
     pub open: fn(i64) -> String,
     pub bad_field: fn(&str) -> String,
     pub nothing_kept: &'static str,
-    /// Why numbers seem to be missing.
+    /// Explains the gaps between event numbers.
     pub numbers: &'static str,
     pub export: &'static str,
     pub csv: &'static str,
     pub lines: &'static str,
     pub check: &'static str,
-    /// What a check of the chain found, and what that means.
+    /// The result of verifying the hash chain, as a headline and a detail.
     pub chain: fn(&Chain) -> (String, String),
 }
 
-/// Its filters.
+/// The labels of the filter form.
 pub struct Filter {
     pub person: &'static str,
     pub ensemble: &'static str,
@@ -67,7 +66,7 @@ pub struct Filter {
     pub week: &'static str,
 }
 
-/// Its headers.
+/// The column headings.
 pub struct Columns {
     pub number: &'static str,
     pub time: &'static str,

@@ -1,11 +1,10 @@
-//! Backups, restores and snapshots.
+//! Messages about backups, restores and snapshots.
 
 use menagerie_model::backup::{BackupState, Restore};
 
-/// Their words.
 pub struct BackupsWords {
     pub title: &'static str,
-    /// Hours between two, and how many are kept.
+    /// Takes the interval in hours and the number of backups retained.
     pub schedule: fn(u16, u16) -> String,
     pub back_up: &'static str,
     pub snapshot: &'static str,
@@ -26,7 +25,7 @@ pub struct BackupsWords {
     pub no_target: &'static str,
     pub create: &'static str,
     pub restores: &'static str,
-    /// The backup's time, and who asked.
+    /// Takes the backup's time and the user who requested the restore.
     pub of: fn(&str, &str) -> String,
     pub result: fn(&Restore) -> String,
     pub denied: fn(u64) -> String,

@@ -1,35 +1,35 @@
-//! The page of a change of settings.
+//! Messages of the page that changes an ensemble's settings.
 
 use menagerie_model::action::setting::{PresentSetting, SettingFault, SettingKey};
 
-/// Its words, beside those of every plan.
+/// Supplements the messages that all plan pages share.
 pub struct Configure {
     /// The heading, before the ensemble's name.
     pub title: &'static str,
-    /// Where the settings stand.
+    /// Names the object that stores the settings.
     pub stands_in: fn(&str) -> String,
-    /// The groups of fields.
+    /// The heading of a group of fields, as are `clients` and `disk`.
     pub time: &'static str,
     pub time_note: &'static str,
     pub clients: &'static str,
     pub disk: &'static str,
-    /// What a setting does, what it counts, and its default.
+    /// A setting's meaning, unit and default.
     pub hint: fn(&PresentSetting) -> String,
-    /// Whether members restart for it.
+    /// The heading of the choice between restarting now and only saving.
     pub when: &'static str,
     pub now: &'static str,
     pub now_so: &'static str,
     pub later: &'static str,
     pub later_so: &'static str,
-    /// Beside the form.
+    /// The heading of the summary next to the form.
     pub facts: &'static str,
     pub facts_note: &'static str,
     pub emptied: &'static str,
     pub read_at_start: &'static str,
-    /// Of how many settings the operator does not pass on.
+    /// Takes the number of settings that the operator ignores.
     pub ignored: fn(u64) -> String,
     pub review: &'static str,
     pub review_next: &'static str,
-    /// What is wrong with a value.
+    /// Explains why a value is invalid.
     pub fault: fn(SettingKey, &SettingFault) -> String,
 }

@@ -1,23 +1,22 @@
-//! The create form and its review.
+//! Messages of the form that creates an ensemble, and of its review page.
 
 use menagerie_model::{
     action::create::{CreateForm, Preset, StorageClass, Volumes, platform::PlatformLack},
     ensemble::driver::DriverKind,
 };
 
-/// Its words.
 pub struct Create {
     pub title: &'static str,
     pub faults: fn(u64) -> String,
     pub driver: &'static str,
     pub driver_note: &'static str,
-    /// What it can and cannot do.
+    /// A driver's capabilities and limits.
     pub driver_can: fn(DriverKind) -> &'static str,
-    /// The clusters that serve its objects.
+    /// Lists the clusters on which a driver is available.
     pub driver_served: fn(&[String]) -> String,
-    /// What would have to be installed.
+    /// Explains what to install to make a driver available.
     pub driver_install: fn(DriverKind) -> &'static str,
-    /// What OpenSaola lacks on a cluster, and what to do.
+    /// Names the part of OpenSaola that is missing on a cluster, with advice.
     pub platform_lacks: fn(&str, PlatformLack) -> String,
     pub place: &'static str,
     pub topology: &'static str,
@@ -36,9 +35,9 @@ pub struct Create {
     pub storage_hint: &'static str,
     pub default_class: &'static str,
     pub class: fn(&StorageClass) -> String,
-    /// What becomes of the data.
+    /// The options for storing and retaining the data.
     pub volumes_are: fn(Volumes) -> &'static str,
-    /// Who reaches the members, with a network policy and without.
+    /// Describes who can reach the members, with a NetworkPolicy (`true`) or without.
     pub network: fn(bool) -> &'static str,
     pub facts: &'static str,
     pub nothing_yet: &'static str,

@@ -1,4 +1,4 @@
-//! English.
+//! The English catalogue.
 
 mod access;
 mod alerts;
@@ -107,13 +107,13 @@ pub static PAGES: PageWords = PageWords {
     znodes: znodes::ZNODES,
 };
 
-/// `1 voter`, `3 voters`.
+/// Formats a number with its noun: `1 voter`, `3 voters`.
 fn count(n: impl Into<u64>, one: &str, many: &str) -> String {
     let n = n.into();
     format!("{} {}", super::number::thousands(n), if n == 1 { one } else { many })
 }
 
-/// `1`, `1 and 2`, `1, 2 and 3`.
+/// Joins items for a sentence: `1`, `1 and 2`, `1, 2 and 3`.
 fn list(items: &[String]) -> String {
     match items {
         [] => String::new(),
@@ -122,7 +122,7 @@ fn list(items: &[String]) -> String {
     }
 }
 
-/// As `kubectl auth can-i` takes them.
+/// Lists permissions in the form that `kubectl auth can-i` accepts.
 fn permissions(all: &[Permission]) -> String {
     list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

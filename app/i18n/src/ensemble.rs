@@ -1,4 +1,4 @@
-//! The ensemble page.
+//! Messages of the ensemble page.
 
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
@@ -12,7 +12,6 @@ use menagerie_model::{
     },
 };
 
-/// Its words.
 pub struct Ensemble {
     pub sections: &'static str,
     pub overview: &'static str,
@@ -28,14 +27,14 @@ pub struct Ensemble {
     pub pod: &'static str,
     pub since: &'static str,
     pub lagging: fn(&str) -> String,
-    /// How the pod is, in a word or two.
+    /// The pod's state in a word or two.
     pub phase: fn(&PodFacts) -> String,
     pub no_pod: &'static str,
     pub volume_is: fn(&Volume) -> String,
-    /// Where a member keeps its data, where that is known.
+    /// The location of a member's data, if known.
     pub kept_on: fn(&Member) -> Option<String>,
     pub source: fn(Source) -> &'static str,
-    /// `by srvr, 2026-11-23 14:02:17 UTC`.
+    /// For example `From srvr, 2026-11-23 14:02:17 UTC`.
     pub learnt: fn(Source, Timestamp) -> String,
     pub operations: &'static str,
     pub no_operations: &'static str,
@@ -54,9 +53,9 @@ pub struct Ensemble {
     pub data_is: fn(Option<u64>, Option<u64>) -> String,
     pub backup: &'static str,
     pub no_backup: &'static str,
-    /// What is in it.
+    /// Summarises a backup's contents.
     pub backup_is: fn(&Backup) -> String,
-    /// A newer one failed, and why.
+    /// Takes the reason that a newer backup failed.
     pub backup_failed: fn(&str) -> String,
     pub download: &'static str,
     pub image: &'static str,
@@ -66,11 +65,11 @@ pub struct Ensemble {
     pub polling_is: fn(Polling) -> String,
     pub seen: &'static str,
     pub configuration: &'static str,
-    /// What runs against what is declared.
+    /// Compares the running configuration with the declared one.
     pub configuration_is: fn(&EnsembleStatus) -> String,
     pub recognised: &'static str,
     pub recognised_by: fn(&[Evidence]) -> String,
-    /// The first reason why an action is not possible.
+    /// Takes the blocked actions and the first reason that blocks them.
     pub blocked: fn(&[ActionKind], &str) -> String,
     pub unsupported: fn(&[ActionKind]) -> String,
     pub not_granted: fn(&[ActionKind]) -> String,
@@ -80,7 +79,7 @@ pub struct Ensemble {
     pub more: fn(u64) -> String,
 }
 
-/// Volumes that no wanted member has.
+/// The table of volumes that belong to none of the desired members.
 pub struct SpareVolumes {
     pub title: &'static str,
     pub note: &'static str,
@@ -90,12 +89,12 @@ pub struct SpareVolumes {
     pub made: &'static str,
     pub of_earlier: &'static str,
     pub again: &'static str,
-    /// Who would use it again, and what this panel does before.
+    /// Explains which pod would reuse the volume, and whether Menagerie deletes it first.
     pub used_again: fn(&SpareVolume, Layout) -> String,
     pub remove: &'static str,
 }
 
-/// Headers of the table of members.
+/// The column headings of the members table.
 pub struct Columns {
     pub role: &'static str,
     pub pod: &'static str,

@@ -1,33 +1,31 @@
-//! Findings in words: what is so with its evidence, and what to do.
+//! Messages about findings: the problem with its evidence, and advice.
 
 use menagerie_model::{Timestamp, ensemble::finding::Finding, fleet::findings::Acceptance};
 
-/// Words about findings.
 pub struct Findings {
     pub title: &'static str,
     pub open: fn(u64) -> String,
     pub none: &'static str,
-    /// Instead of none, where nobody can look.
+    /// Replaces `none` while the members are unreachable.
     pub unseen: &'static str,
-    /// What is so, with its evidence; a whole sentence.
+    /// The problem and its evidence, as a full sentence.
     pub fact: fn(&Finding, Timestamp) -> String,
-    /// What stands between two of them.
     pub between_facts: &'static str,
-    /// What to do; empty where nothing needs doing.
+    /// The recommended action. Empty if none is needed.
     pub advice: fn(&Finding) -> &'static str,
     pub doing: &'static str,
-    /// What to do instead where a repair is offered.
+    /// Replaces `advice` when a repair is offered.
     pub repair: &'static str,
-    /// So many were accepted.
+    /// Takes the number of accepted findings.
     pub accepted: fn(u64) -> String,
     pub fleet: FleetFindings,
 }
 
-/// Words of the page over the fleet.
+/// The fleet-wide findings page.
 pub struct FleetFindings {
     pub note: fn(u64) -> String,
     pub count: fn(u64) -> String,
-    /// A kind as a title.
+    /// The title for a kind of finding.
     pub kind: fn(&str) -> &'static str,
     pub rest: fn(u64) -> String,
     pub accept: &'static str,
@@ -37,7 +35,7 @@ pub struct FleetFindings {
     pub days: &'static str,
     pub accepted: &'static str,
     pub accepted_note: &'static str,
-    /// Until when, by whom and why.
+    /// An acceptance's end date, user and reason.
     pub accepted_is: fn(&Acceptance) -> String,
     pub reopen: &'static str,
     pub none: &'static str,
@@ -45,7 +43,7 @@ pub struct FleetFindings {
 }
 
 impl Findings {
-    /// The facts, one after the other.
+    /// Joins the sentences of several findings.
     pub fn facts(&self, findings: &[&Finding], now: Timestamp) -> String {
         findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>().join(self.between_facts)
     }

@@ -1,4 +1,4 @@
-//! The fleet page.
+//! Messages of the fleet page.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -6,7 +6,6 @@ use menagerie_model::{
     operation::OperationRow,
 };
 
-/// Words of the saved views.
 pub struct Views {
     pub title: &'static str,
     pub save: &'static str,
@@ -15,18 +14,17 @@ pub struct Views {
     pub saved: &'static str,
     pub none: &'static str,
     pub remove: &'static str,
-    /// Beside one that everybody has.
+    /// Marks a view that is shared with all users.
     pub for_all: &'static str,
 }
 
-/// Its words.
 pub struct Fleet {
     pub views: Views,
     pub title: &'static str,
-    /// The worst thing, as a sentence.
+    /// The fleet's worst problem, as a sentence.
     pub headline: fn(&Tally) -> String,
     pub reading: fn(&[ClusterState]) -> String,
-    /// `alpha has not answered since 14:02; 2 ensembles are unknown.`
+    /// For example `alpha has not answered since 14:02; 2 ensembles are unknown.`
     pub silent: fn(&ClusterState, Timestamp) -> Option<String>,
     pub all: &'static str,
     pub changing: &'static str,
@@ -39,19 +37,19 @@ pub struct Fleet {
     pub clear: &'static str,
     pub facet: Facet,
     pub column: fn(Sort) -> &'static str,
-    /// What the column means, where its name does not say it.
+    /// Explains a column whose heading is not self-explanatory.
     pub column_means: fn(Sort) -> Option<&'static str>,
     pub quorum: &'static str,
     pub quorum_means: &'static str,
     pub driver: &'static str,
     pub operation: &'static str,
     pub attention: fn(u64) -> String,
-    /// What does not serve as it should because of what is done on purpose.
+    /// The heading of the ensembles that are disrupted by an intended change.
     pub underway: fn(u64) -> String,
     pub serving: fn(u64) -> String,
     pub stopped: fn(u64) -> String,
     pub rows: fn(u64) -> String,
-    /// `needs 1`: how many voters are missing for a quorum.
+    /// Takes the number of voters missing for a quorum: `1 more needed`.
     pub needs: fn(u16) -> String,
     pub unknown_margin: &'static str,
     pub running: fn(&OperationRow) -> String,
@@ -60,7 +58,7 @@ pub struct Fleet {
     pub shown: fn(u64, u64, u64) -> String,
     pub keep_place: &'static str,
     pub sort_again: &'static str,
-    /// What broke while the page was open.
+    /// The heading of the problems that appeared while the page was open.
     pub broke: &'static str,
     pub broke_too: fn(u64) -> String,
     pub new_rows: fn(u64) -> String,
@@ -78,16 +76,16 @@ pub struct Fleet {
     pub no_role_why: &'static str,
     pub no_clusters: &'static str,
     pub no_clusters_why: &'static str,
-    /// Nothing to show because clusters do not answer.
+    /// Shown when the list is empty because clusters are unreachable.
     pub unseen: &'static str,
     pub nothing: &'static str,
-    /// All ensembles, what was searched, and whether anything else is filtered by.
+    /// Takes the total number of ensembles, the search text, and whether other filters are set.
     pub nothing_why: fn(u32, &str, bool) -> String,
     pub did_you_mean: fn(&EnsembleName) -> String,
     pub clear_filter: &'static str,
 }
 
-/// What can be filtered by.
+/// The labels of the filters.
 pub struct Facet {
     pub cluster: &'static str,
     pub namespace: &'static str,

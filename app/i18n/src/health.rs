@@ -1,24 +1,23 @@
-//! How an ensemble is, in one word and in sentences.
+//! Messages about the health of ensembles and members.
 
 use menagerie_model::{Health, MemberState, Underway, ensemble::driver::DriverKind};
 
-/// The verdict on an ensemble: what is so, what it means for the quorum, what is safe next.
+/// An ensemble's health in sentences: its state, the effect on the quorum, and advice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// One sentence without a full stop.
     pub headline: String,
-    /// What it means for the quorum.
+    /// The effect on the quorum.
     pub meaning: String,
-    /// What is safe to do next; empty where nothing needs doing.
+    /// The safe next step. Empty if none is needed.
     pub safe: String,
-    /// What is not.
+    /// The actions that are unsafe in this state.
     pub not_safe: String,
 }
 
-/// Words about states.
 pub struct HealthWords {
     pub word: fn(Health) -> &'static str,
-    /// The word in its place where what is done on purpose explains it.
+    /// Replaces `label` when an intended change explains the health.
     pub underway: fn(Underway) -> &'static str,
     pub safe: &'static str,
     pub not_safe: &'static str,
@@ -30,7 +29,7 @@ pub struct HealthWords {
 }
 
 impl HealthWords {
-    /// The word for a health, or for what is done on purpose and explains it.
+    /// Returns the label of the maintenance if there is one, otherwise that of the health.
     pub fn of(&self, health: Health, underway: Option<Underway>) -> &'static str {
         underway.map_or_else(|| (self.word)(health), self.underway)
     }

@@ -1,5 +1,10 @@
-//! Every sentence that a person reads, as a typed catalogue: a language is complete when it compiles. Markup holds no words, words hold no
-//! markup. Kubernetes' and ZooKeeper's own sentences are shown as they came.
+//! The messages of the web interface, in English and Chinese.
+//!
+//! [`Messages`] and [`PageMessages`] form a typed catalogue, so a translation is complete when it compiles. The public modules declare the
+//! groups of messages, and `en` and `zh` fill them in. Markup contains no text, and messages contain no markup. Text from Kubernetes and
+//! ZooKeeper is shown verbatim.
+//!
+//! This crate also runs in the browser. It must not depend on the UI crates or the server.
 
 pub mod access;
 pub mod alerts;
@@ -54,7 +59,9 @@ pub use self::{
     zh::PAGES as CHINESE_PAGES,
 };
 
-/// One language. Its own fields are all that the fleet and the frame around it may name: a browser has the others only on other pages.
+/// The catalogue of one language.
+///
+/// The fleet page and the shell must use only the direct fields: the browser downloads [`PageMessages`] only for other pages.
 pub struct Words {
     pub what_if: what_if::WhatIfWords,
     pub fleet: fleet::Fleet,
@@ -63,11 +70,11 @@ pub struct Words {
     pub shell: shell::Shell,
     pub strip: strip::StripWords,
     pub time: time::Time,
-    /// `None` in the browser, where a reference would pull all of them into the first download.
+    /// `None` in the browser, where a reference would pull all page messages into the first download.
     pages: Option<&'static PageWords>,
 }
 
-/// The words of all other pages. They are reached through [`Words`].
+/// The messages of all pages other than the fleet. [`Messages`] dereferences to them.
 pub struct PageWords {
     pub access: access::AccessWords,
     pub alerts: alerts::AlertWords,

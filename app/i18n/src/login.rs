@@ -1,17 +1,16 @@
-//! The sign-in page.
+//! Messages of the sign-in page.
 
-/// Its words.
 pub struct Login {
     pub title: &'static str,
     pub name: &'static str,
     pub password: &'static str,
     pub submit: &'static str,
-    /// In place of the title, the password and the button where the first administrator is made.
+    /// The title, password label and button text for creating the first administrator.
     pub first: [&'static str; 3],
-    /// In place of a name and a password, with what people call it.
+    /// The OpenID Connect button. Takes the provider's display name.
     pub company: fn(&str) -> String,
     pub or: &'static str,
-    /// After signing out here: there somebody may still be signed in.
+    /// Warns after sign-out that the user may still be signed in at the provider.
     pub left: fn(&str) -> String,
     pub leave: fn(&str) -> String,
     pub recorded: &'static str,

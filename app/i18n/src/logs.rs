@@ -1,8 +1,7 @@
-//! The logs of members.
+//! Messages of the page that shows members' logs.
 
 use menagerie_model::{MyId, ensemble::log::KnownLine};
 
-/// Their words.
 pub struct LogsWords {
     pub title: &'static str,
     pub member: &'static str,

@@ -1,16 +1,15 @@
-//! An object whole.
+//! Messages of the page that shows a Kubernetes object as YAML.
 
 use menagerie_model::Timestamp;
 
-/// Its words.
 pub struct ManifestWords {
     pub objects: &'static str,
     pub yaml: &'static str,
-    /// On the way to it.
+    /// The text of links to this page.
     pub open: &'static str,
-    /// The same for who does not see what it stands beside.
+    /// The link's label for screen readers. Takes the object's kind and name.
     pub open_of: fn(&str, &str) -> String,
-    /// When it was read, and its version.
+    /// Takes the time at which the object was read, and its resource version.
     pub read: fn(Timestamp, &str) -> String,
     pub concealed: &'static str,
 }

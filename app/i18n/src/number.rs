@@ -1,6 +1,6 @@
-//! Numbers as people read them: thousands apart, sizes in the unit that needs the fewest digits.
+//! Formats numbers, sizes and latencies for display.
 
-/// `1,842`.
+/// Formats a number with thousands separators: `1,842`.
 pub fn thousands(value: u64) -> String {
     let digits = value.to_string();
     let mut out = String::with_capacity(digits.len() + digits.len() / 3);
@@ -13,7 +13,7 @@ pub fn thousands(value: u64) -> String {
     out
 }
 
-/// `214 bytes`, `9.1 MB`: data in powers of ten.
+/// Formats a size in decimal (SI) units: `214 bytes`, `9.1 MB`.
 pub fn bytes(value: u64) -> String {
     match value {
         1 => "1 byte".into(),
@@ -24,12 +24,12 @@ pub fn bytes(value: u64) -> String {
     }
 }
 
-/// One decimal below ten, none above.
+/// Formats a value with one decimal place below ten, and none from ten up.
 pub fn decimals(value: f64) -> String {
     if value < 9.95 { format!("{value:.1}") } else { thousands(value.round() as u64) }
 }
 
-/// Milliseconds of latency: no more digits than a decision needs.
+/// Formats a latency in milliseconds, with more decimal places for small values.
 pub fn latency(ms: f64) -> String {
     if ms < 0.005 {
         "0".into()

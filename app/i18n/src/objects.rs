@@ -1,12 +1,11 @@
-//! What is there of ZooKeeper beside the ensembles that are shown.
+//! Messages of the page for objects outside the listed ensembles: retained volumes and hidden StatefulSets.
 
 use menagerie_model::{action::create::KeptVolumes, fleet::object_deed::ObjectDeed};
 
-/// Its words.
 pub struct ObjectsWords {
     pub title: &'static str,
     pub note: &'static str,
-    /// On the way to it.
+    /// The text of links to this page.
     pub open: &'static str,
     pub kept: &'static str,
     pub kept_note: &'static str,
@@ -17,13 +16,13 @@ pub struct ObjectsWords {
     pub hidden: &'static str,
     pub hidden_note: &'static str,
     pub no_hidden: &'static str,
-    /// Why it is not shown: by its label, or because its pod did not answer.
+    /// Explains why a StatefulSet is hidden: by its label (`true`), or because its pod did not respond like ZooKeeper.
     pub because: fn(bool) -> &'static str,
     pub word: fn(ObjectDeed) -> &'static str,
     pub title_of: fn(ObjectDeed, &str) -> String,
     pub changes: &'static str,
     pub means: fn(ObjectDeed) -> &'static str,
     pub typed: fn(&str) -> String,
-    /// On an ensemble's page.
+    /// The link on an ensemble's page that hides it.
     pub not_one: &'static str,
 }

@@ -1,4 +1,4 @@
-//! Operations: the list, and one with its steps and evidence.
+//! Messages of the operations list, and of an operation's page with its steps and evidence.
 
 use menagerie_model::{
     Timestamp,
@@ -6,29 +6,28 @@ use menagerie_model::{
     operation::{Condition, Operation, OperationRow, OperationState, OperationWish, StepRecord, Trouble},
 };
 
-/// Its words.
 pub struct OperationWords {
     pub title: &'static str,
     pub note: &'static str,
     pub caption: &'static str,
     pub state: fn(OperationState) -> &'static str,
     pub deed: fn(&OperationRow) -> String,
-    /// That its operator does nothing, and what to do.
+    /// Reports that the operator is not reacting, with advice.
     pub idle: fn(&OwnerTrouble) -> String,
-    /// One sentence: what it waits for, or where it stopped.
+    /// One sentence on what the operation is waiting for, or where it stopped.
     pub headline: fn(&Operation) -> String,
-    /// What is touched and what is not, and how long it took.
+    /// The operation's progress or outcome, and its duration.
     pub meaning: fn(&Operation, Timestamp) -> String,
-    /// Why it failed or stands still.
+    /// Explains why the operation failed or paused.
     pub trouble: fn(&Trouble) -> String,
     pub quorum: &'static str,
-    /// With what the engine does when it gets worse, as long as it may still act.
+    /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when too few voters are left.
     pub quorum_is: fn(&menagerie_model::EnsembleStatus, bool) -> String,
     pub progress: &'static str,
     pub steps: &'static str,
     pub steps_done: fn(u16, u16) -> String,
     pub condition: fn(Condition) -> &'static str,
-    /// Above the conditions of a step that is done.
+    /// The heading above the conditions of a completed step.
     pub held: fn(u64) -> String,
     pub who: &'static str,
     pub asked_by: &'static str,
@@ -43,7 +42,7 @@ pub struct OperationWords {
     pub leaderless: &'static str,
     pub elections: &'static str,
     pub none: &'static str,
-    /// What can be asked of an operation, and whether it stands still.
+    /// The button for a control request. The flag is whether the operation is paused.
     pub wish: fn(OperationWish, bool) -> &'static str,
     pub wished: fn(OperationWish) -> &'static str,
     pub audit: &'static str,
@@ -56,7 +55,7 @@ pub struct OperationWords {
     pub nothing_why: &'static str,
     pub column: Columns,
     pub shown: fn(u64, u64, u64) -> String,
-    /// Operations that came or went since the list was made; the link shows them.
+    /// The link that refreshes the list. Takes the number of operations added or removed since it was loaded.
     pub fresh: fn(u64) -> String,
     pub ensemble_is: &'static str,
     pub to_ensemble: &'static str,
@@ -66,7 +65,7 @@ pub struct OperationWords {
     pub record_state: fn(&StepRecord) -> &'static str,
 }
 
-/// Headers of the list.
+/// The column headings of the operations list.
 pub struct Columns {
     pub state: &'static str,
     pub what: &'static str,

@@ -1,16 +1,14 @@
-//! MiddlewareOperators: making one, and changing those that are there.
+//! Messages of the pages that create and change MiddlewareOperators.
 
 use menagerie_model::package::operator::{ActsToo, OperatorDeed, OperatorObstacle, OperatorWrite, Topology};
 
-/// Their words.
 pub struct OperatorWords {
-    /// On the page of packages.
+    /// The link on the packages page.
     pub link: &'static str,
     pub title: fn(&str) -> String,
     pub place: &'static str,
     pub topology_note: &'static str,
     pub topology: fn(Topology) -> &'static str,
-    /// What a topology means.
     pub topology_means: fn(Topology) -> &'static str,
     pub image: &'static str,
     pub image_note: &'static str,
@@ -23,10 +21,10 @@ pub struct OperatorWords {
     pub review: &'static str,
     pub review_next: &'static str,
     pub edit: &'static str,
-    /// On a button or a link.
+    /// The text of an action's button or link.
     pub word: fn(OperatorDeed) -> &'static str,
     pub title_of: fn(OperatorDeed, &str) -> String,
-    /// What a deed means.
+    /// Explains an action's effects.
     pub means: fn(OperatorDeed) -> &'static str,
     pub write: fn(&OperatorWrite) -> String,
     pub baseline: &'static str,
@@ -38,20 +36,20 @@ pub struct OperatorWords {
     pub field: &'static str,
     pub value: &'static str,
     pub obstacle: fn(&OperatorObstacle) -> String,
-    /// Another one that acts where a new one would.
+    /// Warns that another operator already watches the new one's namespaces.
     pub beside: fn(&ActsToo) -> String,
     pub beside_so: fn(&ActsToo) -> &'static str,
-    /// The state of an operator whose lock is held by the named one.
+    /// The state of an inactive operator. Takes the name of the operator that holds the lock.
     pub waits_for: fn(&str) -> String,
     pub typed: fn(&str) -> String,
     pub typed_hint: &'static str,
     pub watches: &'static str,
-    /// Whose ensembles one runs.
+    /// Lists the namespaces that an operator watches.
     pub watched: fn(&[String]) -> String,
     pub unfinished: &'static str,
-    /// A version that was asked for and is not taken in.
+    /// Takes a requested version that OpenSaola has not applied.
     pub asked: fn(&str) -> String,
-    /// What was just done, by its word in addresses.
+    /// Confirms a completed action. Takes the action's key in URLs and the operator's name.
     pub done: fn(&str, &str) -> String,
     pub waiting: fn(&str) -> String,
     pub waiting_so: &'static str,

@@ -1,12 +1,11 @@
-//! What operators' objects are stuck in, and how a person gets out.
+//! Messages about an ensemble's owner chain, and about stuck operators and how to recover them.
 
 use menagerie_model::ensemble::owner_trouble::OwnerTrouble;
 
-/// Words about the objects above the pods.
 pub struct OwnerWords {
-    /// What is so; a whole sentence.
+    /// The problem, as a full sentence.
     pub fact: fn(&OwnerTrouble) -> String,
-    /// What to do; empty where nothing needs doing.
+    /// The recommended action. Empty if none is needed.
     pub advice: fn(&OwnerTrouble) -> &'static str,
     pub chain: &'static str,
     pub chain_note: &'static str,
@@ -14,8 +13,8 @@ pub struct OwnerWords {
     pub behind: &'static str,
     pub deleting: &'static str,
     pub conditions: &'static str,
-    /// Kubernetes' own word.
+    /// The kind shown for the pods in the owner chain.
     pub pod_kind: &'static str,
-    /// The members' pods, as the last link.
+    /// The last link of the chain. Takes the number of running pods and the total.
     pub pods: fn(u16, u16) -> String,
 }

@@ -1,8 +1,7 @@
-//! Packages of OpenSaola.
+//! Messages of the OpenSaola packages page.
 
 use menagerie_model::package::{ActionRow, PackageState};
 
-/// Their words.
 pub struct PackageWords {
     pub title: &'static str,
     pub note: &'static str,
@@ -12,9 +11,9 @@ pub struct PackageWords {
     pub state: &'static str,
     pub users: &'static str,
     pub state_of: fn(PackageState) -> &'static str,
-    /// What a state means, where that is no good news.
+    /// Explains a state. Empty for an enabled package.
     pub means: fn(PackageState) -> &'static str,
-    /// What one that could not be installed does to the package that is enabled.
+    /// Warns that a failed package will disable the enabled one, whose name it takes.
     pub threatens: fn(&str) -> String,
     pub no_users: &'static str,
     pub operators: &'static str,
@@ -33,21 +32,21 @@ pub struct PackageWords {
     pub at: &'static str,
     pub said: &'static str,
     pub unlooked: &'static str,
-    /// A MiddlewareOperator that uses it.
+    /// Names a MiddlewareOperator that uses the package.
     pub operator: fn(&str) -> String,
-    /// The Secrets of packages may not be read in that namespace.
+    /// Takes the namespace in which Menagerie lacks permission to read the packages' Secrets.
     pub unread: fn(&str) -> String,
     pub unread_so: &'static str,
-    /// A cluster with OpenSaola and without any package.
+    /// Shown for a cluster that has OpenSaola but no package.
     pub none: &'static str,
-    /// Packages are there and none of them is enabled.
+    /// Shown when packages exist but none is enabled.
     pub none_enabled: &'static str,
     pub no_platform: &'static str,
     pub no_platform_why: &'static str,
 }
 
 impl PackageWords {
-    /// How an action of the platform stands, in its own word.
+    /// Returns the state that OpenSaola reports for an action, or `pending` if it has reported none.
     pub fn standing(&self, action: &ActionRow) -> String {
         if action.state.is_empty() { self.unlooked.to_owned() } else { action.state.clone() }
     }

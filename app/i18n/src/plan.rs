@@ -1,4 +1,4 @@
-//! Plans: guards, steps, what will be written, and the form that confirms.
+//! Messages of the plan pages: guards, steps, writes and the confirmation form.
 
 use menagerie_model::{
     EnsembleName, Strip,
@@ -6,13 +6,13 @@ use menagerie_model::{
     plan::{Guard, GuardFact, Intent, Plan, Step},
 };
 
-/// Words of the plan pages.
 pub struct PlanWords {
-    /// `Scale orders/zk-orders from 3 to 5 voters`, in parts so that the namespace can be dimmed: before and after the name.
+    /// The text before and after the ensemble's name in `Scale orders/zk-orders from 3 to 5 voters`. It is split so that the namespace can
+    /// be dimmed.
     pub title: fn(&Plan) -> (String, String),
     pub title_of: fn(ActionKind) -> &'static str,
     pub verdict: fn(&Plan) -> String,
-    /// What clients feel, how long it takes, how it can be stopped.
+    /// The impact on clients, the expected duration, and whether the operation can be paused.
     pub meaning: fn(&Plan) -> String,
     pub planned: &'static str,
     pub again: &'static str,
@@ -22,7 +22,7 @@ pub struct PlanWords {
     pub steps: &'static str,
     pub steps_note: &'static str,
     pub step: fn(&Step) -> String,
-    /// What a step does and waits for.
+    /// Explains what a step does and waits for.
     pub step_note: fn(&Step) -> String,
     pub writes: &'static str,
     pub writes_note: &'static str,
@@ -33,27 +33,27 @@ pub struct PlanWords {
     pub guards: &'static str,
     pub guards_note: fn(&[Guard]) -> String,
     pub guard: fn(&GuardFact) -> String,
-    /// Why the guard matters; empty where it speaks for itself.
+    /// Explains why a guard matters. Empty if that is obvious.
     pub guard_note: fn(&GuardFact) -> String,
     pub ask: &'static str,
     pub reason: &'static str,
     pub reason_hint: &'static str,
-    /// The button that does it.
+    /// The button that runs the plan.
     pub submit: fn(&Intent) -> String,
     pub cancel: &'static str,
-    /// The same change for a shell.
+    /// The heading of the equivalent shell command.
     pub command: &'static str,
     pub command_note: &'static str,
-    /// In the place of a reason that is not typed yet.
+    /// The placeholder in the command until the user has entered a reason.
     pub command_reason: &'static str,
-    /// Away from a plan, nothing done.
+    /// The link that leaves a plan without running it.
     pub leave: fn(&Intent) -> &'static str,
     pub blocked: fn(ActionKind, &EnsembleName) -> String,
     pub blocked_note: &'static str,
-    /// The same where not even steps could be found.
+    /// Replaces `blocked_note` when the plan has no steps to preview.
     pub blocked_empty: &'static str,
     pub changed: &'static str,
-    /// What is so now, as its own verdict says it.
+    /// Takes the ensemble's current verdict, if known.
     pub changed_note: fn(Option<&str>) -> String,
     pub back: fn(&Intent) -> &'static str,
     pub running: &'static str,

@@ -1,4 +1,4 @@
-//! Problems in words: what is so, what it means, and where to go from there. Also what is wrong with a field.
+//! Messages for errors and invalid fields: the problem, its consequence and the next step.
 
 use menagerie_model::{
     action::create::{Field, FieldFault},
@@ -6,24 +6,21 @@ use menagerie_model::{
 };
 use menagerie_routes::Returned;
 
-/// A problem as shown.
+/// An error as it is shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
-    /// What is so.
     pub what: String,
-    /// What it means, and what to do.
+    /// The consequence and the recommended action.
     pub so: String,
 }
 
-/// Words about problems.
 pub struct Problems {
     pub of: fn(&AppError) -> Said,
-    /// What a form was refused for; `None` where it was not.
+    /// Explains why a form was rejected. Returns `None` if it was not.
     pub returned: fn(&Returned) -> Option<Said>,
-    /// The way out.
+    /// A link that is offered after an error, as are the next three fields.
     pub sign_in: &'static str,
     pub try_again: &'static str,
-    /// The program of a page did not arrive.
     pub see_operation: &'static str,
     pub open_parent: &'static str,
     pub request: &'static str,

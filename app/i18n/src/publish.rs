@@ -1,10 +1,9 @@
-//! Publishing a package, and changing one that is there.
+//! Messages of the pages that publish and change OpenSaola packages.
 
 use menagerie_model::package::{PackageCheck, PackageDeed, PackageObstacle, PackageWrite, PackageWrong};
 
-/// Their words.
 pub struct Publish {
-    /// On the page of packages.
+    /// The link on the packages page.
     pub link: &'static str,
     pub title: fn(&str) -> String,
     pub note: fn(&str) -> String,
@@ -30,7 +29,7 @@ pub struct Publish {
     pub definitions_so: &'static str,
     pub replaces: &'static str,
     pub replaces_nothing: &'static str,
-    /// What becomes of those who use the package that is replaced.
+    /// The effect on the ensembles that use the replaced package. Takes their number.
     pub replaces_so: fn(usize) -> String,
     pub lacks: fn(&[String]) -> String,
     pub confirm: &'static str,
@@ -39,9 +38,8 @@ pub struct Publish {
     pub update: UpdateWords,
 }
 
-/// Words about the package of an ensemble.
+/// The page that moves an ensemble to the enabled package.
 pub struct UpdateWords {
-    /// In the way to the page.
     pub crumb: &'static str,
     pub title: fn(&str) -> String,
     pub link: &'static str,
@@ -56,12 +54,12 @@ pub struct UpdateWords {
     pub leave: &'static str,
 }
 
-/// Words about deeds.
+/// The pages that enable, disable, remove or heal a package.
 pub struct DeedWords {
-    /// On a button or a link.
+    /// The text of an action's button or link.
     pub word: fn(PackageDeed) -> &'static str,
     pub title: fn(PackageDeed, &str) -> String,
-    /// What it means.
+    /// Explains an action's effects.
     pub means: fn(PackageDeed) -> &'static str,
     pub writes: &'static str,
     pub write: fn(&PackageWrite) -> String,
@@ -74,7 +72,7 @@ pub struct DeedWords {
     pub typed_hint: &'static str,
     pub back: &'static str,
     pub actions: &'static str,
-    /// What was just done, by its word in addresses.
+    /// Confirms a completed action. Takes the action's key in URLs and the package's name.
     pub done: fn(&str, &str) -> String,
     pub done_so: &'static str,
     pub waiting: fn(&str) -> String,

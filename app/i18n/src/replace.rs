@@ -1,16 +1,16 @@
-//! The page that replaces a lost member.
+//! Messages of the page that replaces a lost member.
 
 use menagerie_model::Member;
 
-/// Its words, beside those of every plan.
+/// Supplements the messages that all plan pages share.
 pub struct Replace {
-    /// Which member.
+    /// The heading of the choice of member.
     pub choose: &'static str,
     pub choose_note: &'static str,
-    /// How a member is, and where, in a line.
+    /// A member's state, pod phase and node, in one line.
     pub member: fn(&Member) -> String,
-    /// Below the field that wants the pod's name.
+    /// The hint below the field in which the user types the pod's name to confirm.
     pub typed_hint: &'static str,
-    /// The link beside a member that is lost.
+    /// The link next to a lost member.
     pub offer: &'static str,
 }

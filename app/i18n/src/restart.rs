@@ -1,10 +1,10 @@
-//! The page of a restart.
+//! Messages of the restart page.
 
 use menagerie_model::{ensemble::driver::DriverKind, plan::NoTrigger};
 
-/// Its words, beside those of every plan.
+/// Supplements the messages that all plan pages share.
 pub struct Restart {
-    /// Who does it.
+    /// The heading of the choice of restart method.
     pub by: &'static str,
     pub by_note: &'static str,
     pub panel: &'static str,
@@ -13,6 +13,6 @@ pub struct Restart {
     pub owner_so: fn(DriverKind) -> &'static str,
     pub annotation: &'static str,
     pub annotation_so: &'static str,
-    /// Why that would do nothing, as a sentence.
+    /// Explains in one sentence why a method is unavailable.
     pub why_not: fn(&NoTrigger) -> String,
 }

@@ -1,8 +1,7 @@
-//! The search over everything.
+//! Messages of the global search.
 
 use menagerie_model::fleet::search::Found;
 
-/// Its words.
 pub struct SearchWords {
     pub title: &'static str,
     pub hint: &'static str,
@@ -10,7 +9,7 @@ pub struct SearchWords {
     pub recent: &'static str,
     pub nothing: &'static str,
     pub nothing_why: &'static str,
-    /// What kind of thing it is, and what is worth knowing of it.
+    /// A search result's kind and main facts.
     pub about: fn(&Found) -> String,
     pub page: &'static str,
 }

@@ -1,14 +1,13 @@
-//! What surrounds every page: navigation, crumbs, the live mark, keys, theme.
+//! Messages of the frame around every page: navigation, breadcrumbs, live indicator, keyboard shortcuts and theme.
 
 use menagerie_model::{Permission, Timestamp, access::Role, fleet::ClusterState};
 use menagerie_routes::PageKind;
 
 use super::time::Span;
 
-/// Keys, each with what it does.
+/// Key sequences, each with its description.
 pub type Keys = &'static [(&'static [&'static str], &'static str)];
 
-/// Its words.
 pub struct Shell {
     pub product: &'static str,
     pub title: fn(&str) -> String,
@@ -38,13 +37,13 @@ pub struct Shell {
     pub sign_out: &'static str,
     pub role: fn(Role) -> &'static str,
     pub no_role: &'static str,
-    /// Where there are several roles, beside the first.
+    /// Follows the user's first role. Takes the number of further roles.
     pub more_roles: fn(u64) -> String,
-    /// What a reader hears after a cluster's name; empty where it answers.
+    /// The status that a screen reader announces after a cluster's name. Empty if the cluster has no problem.
     pub cluster: fn(&ClusterState, Timestamp) -> String,
-    /// What Kubernetes does not let the panel read in a cluster.
+    /// Lists the read permissions that Menagerie lacks in a cluster.
     pub forbidden: fn(&str, &[Permission]) -> String,
-    /// What is missing then.
+    /// Explains the effects of those missing permissions.
     pub forbidden_why: fn(&[Permission]) -> String,
     pub read_only: &'static str,
     pub read_only_why: &'static str,
@@ -68,11 +67,11 @@ pub struct Shell {
     pub all_keys: &'static str,
     pub keys_off: &'static str,
     pub close: &'static str,
-    /// The menu of the other actions.
+    /// The label of the menu of further actions.
     pub more: &'static str,
-    /// Keys and what they do, in the order of the list.
+    /// All shortcuts, in display order.
     pub key_list: Keys,
-    /// The few that stand below every page.
+    /// The few shortcuts that are shown below a page.
     pub key_line: fn(PageKind) -> Keys,
     pub copy: &'static str,
     pub copied: &'static str,

@@ -1,8 +1,7 @@
-//! The status page, and its links.
+//! Messages of the public status page and its links.
 
 use menagerie_model::ensemble::status_link::Availability;
 
-/// Their words.
 pub struct StatusWords {
     pub title: &'static str,
     pub links: &'static str,

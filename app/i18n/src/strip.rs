@@ -1,17 +1,16 @@
-//! The quorum strip in words: what a screen reader says, and the labels of the large one.
+//! Messages of the quorum bar: its text for screen readers, and the labels of its large variant.
 
 use menagerie_model::Strip;
 
-/// Words about strips.
 pub struct StripWords {
-    /// The whole strip as a sentence.
+    /// The whole bar as a sentence.
     pub says: fn(&Strip) -> String,
-    /// Below the places left of the post.
+    /// The label below the voters left of the divider, which form the required majority.
     pub needed: fn(&Strip) -> String,
-    /// Below the places right of the post.
+    /// The label below the voters right of the divider.
     pub spare: fn(&Strip) -> String,
-    /// Below the observers.
+    /// The label below the observers.
     pub observers: fn(u64) -> String,
-    /// `survives 1`.
+    /// For example `survives 1`.
     pub survives: fn(&Strip) -> String,
 }

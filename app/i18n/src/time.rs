@@ -1,8 +1,10 @@
-//! Spans and moments in words. One rule of rounding for every language: seconds under a minute, minutes under an hour, hours under two days.
+//! Messages for durations and timestamps.
+//!
+//! All languages round alike: seconds under a minute, minutes under an hour, hours under two days.
 
 use menagerie_model::Timestamp;
 
-/// A span, rounded down to one unit.
+/// A duration, rounded down to one unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Span {
     Seconds(i64),
@@ -12,12 +14,11 @@ pub enum Span {
 }
 
 impl Span {
-    /// From one moment to another; zero where the first is later.
+    /// Returns the span between two timestamps, or zero if `from` is later than `to`.
     pub const fn between(from: Timestamp, to: Timestamp) -> Self {
         Self::of(from.seconds_until(to))
     }
 
-    /// So many seconds.
     pub const fn of(seconds: i64) -> Self {
         match seconds {
             ..60 => Span::Seconds(seconds),
@@ -28,18 +29,17 @@ impl Span {
     }
 }
 
-/// How spans and moments are said.
 pub struct Time {
-    /// `38 min`.
+    /// For example `38 min`.
     pub span: fn(Span) -> String,
-    /// `38 min ago`.
+    /// For example `38 min ago`.
     pub ago: fn(Span) -> String,
-    /// How long something took, from milliseconds: `0.4 s`, `1 min 28 s`.
+    /// Takes milliseconds: `0.4 s`, `1 min 28 s`.
     pub took: fn(u64) -> String,
-    /// `about 33 s`.
+    /// Takes milliseconds: `about 33 s`.
     pub about: fn(u64) -> String,
-    /// `21 s so far`.
+    /// Takes milliseconds: `21 s so far`.
     pub so_far: fn(u64) -> String,
-    /// A moment seen from another: the clock within a day, else the date with it.
+    /// Takes a timestamp and the current time. Includes the date only if the timestamp is at least a day old.
     pub moment: fn(Timestamp, Timestamp) -> String,
 }

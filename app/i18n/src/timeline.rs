@@ -1,4 +1,4 @@
-//! An ensemble's past.
+//! Messages of an ensemble's timeline.
 
 use menagerie_model::{
     MyId, Timestamp,
@@ -10,7 +10,6 @@ use super::{
     number::{bytes, decimals, thousands},
 };
 
-/// Their words.
 pub struct TimelineWords {
     pub title: &'static str,
     pub range: &'static str,
@@ -45,13 +44,13 @@ pub struct TimelineWords {
 }
 
 impl TimelineWords {
-    /// Its name.
+    /// Returns a metric's display name.
     pub const fn metric(&self, metric: Metric) -> &'static str {
         self.metrics[metric as usize]
     }
 }
 
-/// A value with its unit.
+/// Formats a metric's value with its unit.
 pub fn quantity(metric: Metric, value: u32) -> String {
     match metric {
         Metric::Latency | Metric::Fsync => format!("{} ms", decimals(metric.in_base_unit(value))),

@@ -1,23 +1,22 @@
-//! The page that asks for a version, and what a change of version means.
+//! Messages of the upgrade page, and about the kinds of version change.
 
 use menagerie_model::{ensemble::driver::DriverKind, operation::Trouble, plan::upgrade::VersionChange};
 
-/// Its words.
 pub struct UpgradeWords {
-    /// What is asked.
+    /// The heading of the choice of version.
     pub choose: &'static str,
     pub choose_note: &'static str,
-    /// Beside the name of the version.
+    /// The label next to a version.
     pub change: fn(VersionChange) -> &'static str,
-    /// What is good to know about such a change; empty where nothing is.
+    /// A caveat for this kind of change. Empty if there is none.
     pub change_note: fn(VersionChange) -> &'static str,
-    /// The version that runs, in a sentence.
+    /// The running version, as a sentence.
     pub now: fn(Option<&str>) -> String,
-    /// Nothing can be chosen.
+    /// Shown when no version is available.
     pub none: &'static str,
     pub none_why: &'static str,
-    /// Where the image of such an ensemble is chosen instead.
+    /// Explains where to change the image when Menagerie cannot.
     pub elsewhere: fn(DriverKind) -> &'static str,
-    /// What a person can do about an image that cannot be pulled; empty for any other trouble.
+    /// Advice for an image that cannot be pulled. Empty for any other failure.
     pub repair: fn(&Trouble) -> &'static str,
 }

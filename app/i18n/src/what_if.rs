@@ -1,8 +1,7 @@
-//! What the loss of nodes, zones or pods would cost.
+//! Messages of the page that simulates the loss of nodes, zones or pods.
 
 use menagerie_model::fleet::what_if::Loss;
 
-/// Their words.
 pub struct WhatIfWords {
     pub title: &'static str,
     pub note: &'static str,

@@ -1,6 +1,12 @@
-//! Chinese, simplified. The words of the field: ensemble 集群, and a Kubernetes cluster always with its first name, Kubernetes 集群; member 成员,
-//! voter 投票成员, observer 观察者, leader and follower as operators say them, Leader and Follower; quorum 法定人数; operation 操作, step 步骤,
-//! plan 计划, guard 防护检查, finding 问题, restart 重启, scale 扩缩容, audit 审计, role 角色, scope 范围, token 令牌, session 会话.
+//! The Simplified Chinese catalogue.
+//!
+//! Glossary:
+//!
+//! - ensemble 集群; a Kubernetes cluster is always written in full, Kubernetes 集群
+//! - member 成员, voter 投票成员, observer 观察者, quorum 法定人数
+//! - Leader and Follower stay in English, as administrators use them
+//! - operation 操作, step 步骤, plan 计划, guard 防护检查, finding 问题, restart 重启, scale 扩缩容
+//! - audit 审计, role 角色, scope 范围, token 令牌, session 会话
 
 mod access;
 mod alerts;
@@ -109,12 +115,12 @@ pub static PAGES: PageWords = PageWords {
     znodes: znodes::ZNODES,
 };
 
-/// `3 个投票成员`: Chinese has measure words and no plural.
+/// Formats a number with its noun: `3 个投票成员`. Chinese has no plural, and `noun` includes the measure word.
 fn count(n: impl Into<u64>, measured: &str) -> String {
     format!("{} {measured}", super::number::thousands(n.into()))
 }
 
-/// `1`, `1 和 2`, `1、2 和 3`.
+/// Joins items for a sentence: `1`, `1 和 2`, `1、2 和 3`.
 fn list(items: &[String]) -> String {
     match items {
         [] => String::new(),
@@ -123,7 +129,7 @@ fn list(items: &[String]) -> String {
     }
 }
 
-/// As `kubectl auth can-i` takes them.
+/// Lists permissions in the form that `kubectl auth can-i` accepts.
 fn permissions(all: &[Permission]) -> String {
     list(&all.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

@@ -1,6 +1,5 @@
-//! Two trees beside each other.
+//! Messages of the page that compares two znode trees.
 
-/// Their words.
 pub struct ZnodeCompareWords {
     pub open: &'static str,
     pub open_with: &'static str,
@@ -9,7 +8,7 @@ pub struct ZnodeCompareWords {
     pub other: &'static str,
     pub submit: &'static str,
     pub hint: &'static str,
-    /// Differences, znodes that were compared, and whether that was all.
+    /// Takes the number of differences, the number of znodes compared, and whether the comparison is complete.
     pub found: fn(u64, u64, bool) -> String,
     pub same: &'static str,
     pub same_why: &'static str,
@@ -18,7 +17,7 @@ pub struct ZnodeCompareWords {
     pub path: &'static str,
     pub missing: &'static str,
     pub choose: fn(&str) -> String,
-    /// Before the tree that gets them.
+    /// Precedes the name of the tree that the selected znodes are copied to.
     pub carry: &'static str,
     pub go_on: &'static str,
 }

@@ -1,11 +1,10 @@
-//! Znodes from a file.
+//! Messages of the page that imports znodes from a file.
 
-/// Their words.
 pub struct ZnodeImportWords {
     pub open: &'static str,
     pub title: &'static str,
     pub file: &'static str,
-    /// The most that is read.
+    /// Takes the maximum unpacked size in bytes.
     pub file_hint: fn(u64) -> String,
     pub to: &'static str,
     pub to_hint: &'static str,
@@ -18,9 +17,9 @@ pub struct ZnodeImportWords {
     pub chosen_hint: &'static str,
     pub first_only: &'static str,
     pub skipped: fn(&str) -> String,
-    /// Znodes that are created, replaced, and the same.
+    /// Takes the numbers of znodes to create, to replace and to leave unchanged.
     pub counts: fn([u64; 3]) -> String,
     pub conflicts: fn(u64) -> String,
-    /// The button that writes so many.
+    /// The import button. Takes the number of znodes to write.
     pub import: fn(u64) -> String,
 }

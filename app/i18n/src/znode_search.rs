@@ -1,8 +1,7 @@
-//! The search below a znode.
+//! Messages of the page that searches a subtree of znodes.
 
 use menagerie_model::znode::search::FindPage;
 
-/// Its words.
 pub struct ZnodeSearchWords {
     pub open: &'static str,
     pub open_below: &'static str,
@@ -10,7 +9,7 @@ pub struct ZnodeSearchWords {
     pub hint: &'static str,
     pub below: &'static str,
     pub submit: &'static str,
-    /// What a search would read.
+    /// Describes what a search would read. Takes the number of znodes, if known.
     pub price: fn(Option<u64>) -> String,
     pub progress: fn(&FindPage) -> String,
     pub searched: &'static str,
@@ -19,7 +18,7 @@ pub struct ZnodeSearchWords {
     pub nothing: &'static str,
     pub nothing_why: &'static str,
     pub caption: &'static str,
-    /// Path, where it was found, size, version, changed.
+    /// The headings: path, match location, size, version, modification time.
     pub columns: [&'static str; 5],
     pub in_name: &'static str,
 }

@@ -1,8 +1,7 @@
-//! How much the branches of a tree hold.
+//! Messages of the page that shows the size of each branch of a znode tree.
 
 use menagerie_model::znode::usage::Measure;
 
-/// Their words.
 pub struct ZnodeUsageWords {
     pub open: &'static str,
     pub title: fn(&str) -> String,
@@ -22,7 +21,7 @@ pub struct ZnodeUsageWords {
     pub bytes_are: &'static str,
     pub partial: &'static str,
     pub partial_so: &'static str,
-    /// Path, children, and per cent of the limit.
+    /// Takes the path, the number of children, and the percentage of the packet limit that their list uses.
     pub wide: fn(&str, u64, u64) -> String,
     pub wide_so: &'static str,
 }

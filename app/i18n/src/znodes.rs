@@ -1,8 +1,7 @@
-//! The znode page.
+//! Messages of the znode browser.
 
 use menagerie_model::znode::{DataForm, DataFormat, Stat, page::QueueKind};
 
-/// Its words.
 pub struct Znodes {
     pub title: &'static str,
     pub path: &'static str,
@@ -14,7 +13,7 @@ pub struct Znodes {
     pub next: fn(u64) -> String,
     pub previous: fn(u64) -> String,
     pub prefix: &'static str,
-    /// The member, and the names of the credentials.
+    /// Takes the member that served the read, and the names of the credentials used.
     pub read_through: fn(&str, &[String]) -> String,
     pub read: &'static str,
     pub persistent: &'static str,
@@ -23,7 +22,7 @@ pub struct Znodes {
     pub data: &'static str,
     pub show_as: &'static str,
     pub form: fn(DataForm) -> &'static str,
-    /// In place of "decoded".
+    /// The name of a recognised format, shown instead of "Decoded".
     pub format: fn(DataFormat) -> &'static str,
     pub bytes: fn(u64) -> String,
     pub cut: fn(u64, u64) -> String,
@@ -34,23 +33,23 @@ pub struct Znodes {
     pub holder: &'static str,
     pub holder_note: &'static str,
     pub session: &'static str,
-    /// The server that made the session, from its top byte.
+    /// Takes the ID of the server that created the session, which is the session ID's top byte.
     pub session_by: fn(u8) -> String,
-    /// Of a lock or an election: its name, and what the first one in line is.
+    /// The title of a lock or election, and the label of the first client in its queue.
     pub queue: fn(QueueKind) -> [&'static str; 2],
     pub waits: &'static str,
-    /// Before how long somebody is in line.
+    /// Precedes the time since a client joined the queue.
     pub joined: &'static str,
-    /// So many more wait.
+    /// Takes the number of waiting clients that are not listed.
     pub wait_too: fn(u64) -> String,
     pub quota: &'static str,
-    /// Whose it is.
+    /// Takes the path on which the quota is set.
     pub quota_of: fn(&str) -> String,
     pub quota_znodes: &'static str,
     pub quota_bytes: &'static str,
-    /// So much is used, and above which amounts the servers warn and reject writes.
+    /// Takes the usage, the soft limit above which servers warn, and the hard limit above which they reject writes.
     pub quota_used: fn(String, Option<String>, Option<String>) -> String,
-    /// It has changed, or gone, since the page was read.
+    /// Shown when the znode has changed since the page was loaded.
     pub newer: &'static str,
     pub gone: &'static str,
     pub show_newer: &'static str,
@@ -70,10 +69,10 @@ pub struct Znodes {
     pub acl: &'static str,
     pub acl_caption: fn(i32) -> String,
     pub acl_denied: &'static str,
-    /// Where members check no ACL: that, and what follows.
+    /// The warning and its explanation for ensembles that skip ACL checks.
     pub acl_skipped: [&'static str; 2],
     pub who: &'static str,
-    /// The five permissions: letter and word.
+    /// The five permissions, as letter and name.
     pub permissions: [(&'static str, &'static str); 5],
     pub yes: &'static str,
     pub no: &'static str,

@@ -1,4 +1,4 @@
-//! The addresses of people, roles, tokens and sessions.
+//! URLs for users, roles, tokens and sessions.
 
 use menagerie_model::access::{
     AccountForm, AccountId, BindingId, CompanyQuery, CredentialForm, CredentialId, GroupRuleForm, GroupRuleId, PeopleQuery, TokenForm,
@@ -7,98 +7,98 @@ use menagerie_model::access::{
 
 use super::{Address, part, query};
 
-/// People and what they may do.
+/// Links to the users and their permissions.
 pub fn people(query: &PeopleQuery) -> Address {
     Address(format!("/access{}", query::of(query)))
 }
 
-/// The form that adds an account, with what was typed.
+/// Links to the prefilled form for a new account.
 pub fn add_account(form: &AccountForm) -> Address {
     Address(format!("/access?open=new&{}", query::filled(form)))
 }
 
-/// A person's page, with what was typed to bind a role.
+/// Links to a user's page, with the role binding form prefilled.
 pub fn bind_again(id: &AccountId, role: &str, scope: &str) -> Address {
     let pairs = [("open", id.0.clone()), ("role", role.to_owned()), ("scope", scope.to_owned())];
     Address(format!("/access?{}", query::write(&pairs)))
 }
 
-/// The page of tokens, with what was typed.
+/// Links to the tokens page, with its form prefilled.
 pub fn token_again(form: &TokenForm) -> Address {
     Address(format!("/access/tokens{}", query::of(form)))
 }
 
-/// The company's sign-in.
+/// Links to the OIDC page.
 pub fn company(query: &CompanyQuery) -> Address {
     Address(format!("/access/company{}", query::of(query)))
 }
 
-/// The same page with what was typed for a rule.
+/// Links to the OIDC page, with the group rule form prefilled.
 pub fn company_again(form: &GroupRuleForm) -> Address {
     Address(format!("/access/company{}", query::of(form)))
 }
 
-/// Where a rule for a group is added.
+/// Returns the form target that adds a group rule.
 pub fn company_rules() -> Address {
     Address("/access/company".into())
 }
 
-/// Where a rule is changed: `enforce`, `suspend`, `remove`.
+/// Returns the form target that changes a group rule. `change` is `enforce`, `suspend` or `remove`.
 pub fn company_rule(id: &GroupRuleId, change: &str) -> Address {
     Address(format!("/access/company/{}/{change}", part(&id.0)))
 }
 
-/// Credentials for ensembles, with what was typed for one.
+/// Links to the ensemble credentials, with the form prefilled.
 pub fn credentials(form: &CredentialForm) -> Address {
     Address(format!("/access/credentials{}", query::of(form)))
 }
 
-/// Where a credential is confirmed for a new ensemble.
+/// Returns the form target that confirms a credential for a new ensemble.
 pub fn confirm_credential(id: &CredentialId) -> Address {
     Address(format!("/access/credentials/{}/confirm", part(&id.0)))
 }
 
-/// Where a credential is removed.
+/// Returns the form target that removes a credential.
 pub fn remove_credential(id: &CredentialId) -> Address {
     Address(format!("/access/credentials/{}/remove", part(&id.0)))
 }
 
-/// API tokens.
+/// Links to the API tokens.
 pub fn tokens() -> Address {
     Address("/access/tokens".into())
 }
 
-/// The own web sessions and password.
+/// Links to the viewer's web sessions and password.
 pub fn sessions() -> Address {
     Address("/access/sessions".into())
 }
 
-/// Where a change of an account is sent: `bind`, `password`, `disable`, `enable`.
+/// Returns the form target that changes an account. `change` is `bind`, `password`, `disable` or `enable`.
 pub fn account_change(id: &AccountId, change: &str) -> Address {
     Address(format!("/access/accounts/{}/{change}", part(&id.0)))
 }
 
-/// Where a binding is taken away.
+/// Returns the form target that removes a binding.
 pub fn unbind(id: &BindingId) -> Address {
     Address(format!("/access/bindings/{}/remove", part(&id.0)))
 }
 
-/// Where the own password is changed.
+/// Returns the form target that changes the viewer's password.
 pub fn password() -> Address {
     Address("/access/password".into())
 }
 
-/// Where a token is revoked.
+/// Returns the form target that revokes a token.
 pub fn revoke(id: &TokenId) -> Address {
     Address(format!("/access/tokens/{}/revoke", part(&id.0)))
 }
 
-/// Where a web session of an account is ended.
+/// Returns the form target that ends one of an account's web sessions.
 pub fn end_session(account: &AccountId, key: &str) -> Address {
     Address(format!("/access/accounts/{}/sessions/{}/end", part(&account.0), part(key)))
 }
 
-/// Why somebody may do something on a scope, or not.
+/// Links to the explanation of why a verb is allowed or denied on a scope.
 pub fn why(verb: Verb, on: &str) -> Address {
     Address(format!("/access/why{}", query::of(&WhyQuery { verb: verb.key().into(), on: on.into() })))
 }

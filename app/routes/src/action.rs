@@ -1,10 +1,10 @@
-//! Where each deed on an ensemble is planned.
+//! Maps each ensemble action to its URL.
 
 use menagerie_model::{EnsembleName, action::ActionKind};
 
 use super::{Address, configure, delete, pod_template, repair, replace, restart, scale, start, stop, upgrade};
 
-/// The page of a deed's plan, or of the choice before it.
+/// Links to an action's plan, or to the choice that precedes it.
 pub fn action(name: &EnsembleName, action: ActionKind) -> Address {
     match action {
         ActionKind::Restart => restart(name),

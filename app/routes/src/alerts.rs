@@ -1,4 +1,4 @@
-//! Addresses of alerts, of what could happen, and of status pages.
+//! URLs for alerts, the what-if analysis and status pages.
 
 use menagerie_model::{
     EnsembleName,
@@ -9,67 +9,67 @@ use menagerie_model::{
 
 use super::{Address, below, part, query};
 
-/// The alerts of a part of the fleet; empty for all.
+/// Links to the alerts of a scope. An empty scope means the whole fleet.
 pub fn alerts(scope: &str) -> Address {
     mute_again(&MuteForm { scope: scope.into(), ..MuteForm::default() })
 }
 
-/// The same with the form of a mute filled in.
+/// Links to the alerts, with the mute form prefilled.
 pub fn mute_again(form: &MuteForm) -> Address {
     Address(format!("/alerts{}", query::of(&MuteForm { reason: String::new(), ..form.clone() })))
 }
 
-/// Where an alert is acknowledged.
+/// Returns the form target that acknowledges an alert.
 pub fn acknowledge(id: &str) -> Address {
     Address(format!("/alerts/{}/acknowledge", part(id)))
 }
 
-/// Where alerts are muted.
+/// Returns the form target that mutes alerts.
 pub fn mutes() -> Address {
     Address("/alerts/mutes".into())
 }
 
-/// Where a mute is ended.
+/// Returns the form target that ends a mute.
 pub fn unmute(id: &str) -> Address {
     Address(format!("/alerts/mutes/{}/remove", part(id)))
 }
 
-/// The rules, with the form of a threshold filled in, and where that goes.
+/// Links to the alert rules, with the threshold form prefilled.
 pub fn alert_rules(form: &ThresholdForm) -> Address {
     Address(format!("/alerts/rules{}", query::of(form)))
 }
 
-/// Where a threshold is removed.
+/// Returns the form target that removes a threshold.
 pub fn remove_threshold(id: &str) -> Address {
     Address(format!("/alerts/rules/{}/remove", part(id)))
 }
 
-/// Receivers, and what they were sent.
+/// Links to the receivers and their deliveries.
 pub fn receivers() -> Address {
     Address("/alerts/receivers".into())
 }
 
-/// Where one is sent a test.
+/// Returns the form target that sends a test to a receiver.
 pub fn test_receiver(name: &str) -> Address {
     Address(format!("/alerts/receivers/{}/test", part(name)))
 }
 
-/// What a loss would cost.
+/// Links to the analysis of a hypothetical failure.
 pub fn what_if(query: &WhatIfQuery) -> Address {
     Address(format!("/what-if{}", query::of(query)))
 }
 
-/// The links to an ensemble's status page, and where their form goes.
+/// Links to the page that manages an ensemble's status links.
 pub fn status_links(name: &EnsembleName, form: &StatusLinkForm) -> Address {
     Address(format!("{}{}", below(name, "/status-links"), query::of(form)))
 }
 
-/// Where one is revoked.
+/// Returns the form target that revokes a status link.
 pub fn revoke_status_link(name: &EnsembleName, id: &str) -> Address {
     Address(below(name, &format!("/status-links/{}/revoke", part(id))))
 }
 
-/// A status page. Its secret is in the query, which no log has.
+/// Links to a status page. The secret is in the query, because queries aren't logged.
 pub fn status(secret: &str) -> Address {
     Address(format!("/status?key={}", part(secret)))
 }

@@ -1,25 +1,25 @@
-//! Addresses of an ensemble's backups.
+//! URLs for an ensemble's backups.
 
 use menagerie_model::{EnsembleName, Timestamp};
 
 use super::{Address, below};
 
-/// The page, and where a new backup is asked for.
+/// Links to the backups page. Posting to it starts a backup.
 pub fn backups(name: &EnsembleName) -> Address {
     Address(below(name, "/backups"))
 }
 
-/// One of them as a file.
+/// Links to the download of a backup.
 pub fn backup(name: &EnsembleName, at: Timestamp) -> Address {
     Address(format!("/api/v1{}?at={}", below(name, "/backup"), at.rfc3339()))
 }
 
-/// Where a restore is asked for.
+/// Returns the form target that restores a backup.
 pub fn restore_backup(name: &EnsembleName) -> Address {
     Address(below(name, "/backups/restore"))
 }
 
-/// Where a member's own snapshot is asked for.
+/// Returns the form target that makes a member take a snapshot.
 pub fn take_snapshot(name: &EnsembleName) -> Address {
     Address(below(name, "/backups/snapshot"))
 }

@@ -1,27 +1,28 @@
-//! The path below which the panel is, as `/tools/menagerie`, for those who have it behind a proxy with others. One for the whole process: the server is told it at
-//! start, the browser by the document.
+//! The base path, such as `/tools/menagerie`, for installations that share a host behind a proxy.
+//!
+//! It is global to the process. The server sets it at startup, and the browser reads it from the document.
 
 use std::sync::OnceLock;
 
 static BASE: OnceLock<String> = OnceLock::new();
 
-/// Tells it, once and before any page is made.
+/// Sets the base path. Call it once, before any page is rendered.
 pub fn set_base(path: &str) {
-    // A second one would come from another panel in this process, which only tests have, and none of them a base.
+    // Ignore a second call. Only tests run several servers in one process, and none of those has a base path.
     let _ = BASE.set(path.trim_end_matches('/').to_owned());
 }
 
-/// What stands before every address; nothing where the panel has a host of its own.
+/// Returns the prefix of every URL. Empty if Menagerie has its own host.
 pub fn base() -> &'static str {
     BASE.get().map_or("", String::as_str)
 }
 
-/// An address as it is below the base. One that is elsewhere stays as it is: some proxies take the base away.
+/// Removes the base path from a URL. A URL without it is unchanged, because some proxies strip it.
 pub fn below_base(address: &str) -> &str {
     without(base(), address)
 }
 
-/// The base at the beginning of an address, if it is there, and the rest.
+/// Splits a URL into its base path, which is empty if absent, and the rest.
 pub fn parted(address: &str) -> (&str, &str) {
     parted_at(base(), address)
 }

@@ -1,4 +1,9 @@
-//! Every address of the panel as a function of typed ids. Nothing else writes an address as text.
+//! Builds every URL of the console from typed IDs. No other crate formats these URLs itself.
+//!
+//! Most functions return an [`Href`], and a page's form posts to that page's URL. [`FormError`] carries a rejected form's error through the
+//! redirect.
+//!
+//! This crate runs on the server and in the browser. It must not depend on any workspace crate other than the model.
 
 mod access;
 mod action;
@@ -47,15 +52,15 @@ pub use znodes::{
     znode_data, znode_usage, znodes,
 };
 
-/// Of what others said, so much is carried in an address.
+/// The maximum length of an upstream error message in a URL.
 const SAID: usize = 400;
 
-/// A path with its query, encoded. Shown, it begins with the base.
+/// An encoded path with its query. `Display` prepends the base path.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Address(String);
 
 impl Address {
-    /// The same page with what went wrong, and what was typed.
+    /// Returns this URL with a form error and the reason that the user entered.
     pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
         let mut pairs = vec![("problem", problem.key().to_owned()), ("reason", reason.to_owned())];
         match problem {
@@ -84,229 +89,225 @@ impl fmt::Display for Address {
     }
 }
 
-/// A path as it stands: a file of the page, or an address that [`below_base`] gave.
+/// Wraps a path verbatim: a static asset, or a result of [`strip_base`].
 pub fn at(path: &str) -> Address {
     Address(path.to_owned())
 }
 
-/// The fleet, filtered and sorted.
+/// Links to the fleet page, filtered and sorted.
 pub fn fleet(query: &FleetQuery) -> Address {
     Address(format!("/{}", query::of(query)))
 }
 
-/// One ensemble.
 pub fn ensemble(name: &EnsembleName) -> Address {
     Address(below(name, ""))
 }
 
-/// Who is connected to an ensemble.
+/// Links to the clients connected to an ensemble.
 pub fn clients(name: &EnsembleName) -> Address {
     Address(below(name, "/clients"))
 }
 
-/// One of an ensemble's objects, whole.
+/// Links to the full manifest of one of an ensemble's objects.
 pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Address {
     Address(format!("{}{}", below(name, "/manifest"), query::of(query)))
 }
 
-/// The plan of a restart, and where its form goes.
+/// Links to the restart plan.
 pub fn restart(name: &EnsembleName) -> Address {
     Address(below(name, "/restart"))
 }
 
-/// The same by somebody else than this panel.
+/// Links to the restart plan for the given method.
 pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Address {
     let by = if by == RestartBy::Panel { String::new() } else { format!("?by={}", by.key()) };
     Address(format!("{}{by}", below(name, "/restart")))
 }
 
-/// The plan of a change of size, and where its form goes; without a number, the page that asks for one.
+/// Links to the scaling plan, or to the choice of size if `to` is empty.
 pub fn scale(name: &EnsembleName, to: &str) -> Address {
     let to = if to.is_empty() { String::new() } else { format!("?{}", query::write(&[("to", to.to_owned())])) };
     Address(format!("{}{to}", below(name, "/scale")))
 }
 
-/// In an address and in a form: the volumes go, too.
+/// The value of the `volumes` parameter that also deletes the volumes.
 pub const VOLUMES_TOO: &str = "delete";
 
-/// The plan of a deletion, with the volumes or without, and where its form goes.
+/// Links to the deletion plan, with or without the volumes.
 pub fn delete(name: &EnsembleName, volumes: bool) -> Address {
     let fate = if volumes { format!("?volumes={VOLUMES_TOO}") } else { String::new() };
     Address(format!("{}{fate}", below(name, "/delete")))
 }
 
-/// The plan of a repair, and where its form goes.
+/// Links to the repair plan.
 pub fn repair(name: &EnsembleName) -> Address {
     Address(below(name, "/repair"))
 }
 
-/// The plan of replacing a lost member, and where its form goes; without one, the page that asks which.
+/// Links to the plan for replacing a lost member, or to the choice of member.
 pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Address {
     let member = member.map_or(String::new(), |member| format!("?member={member}"));
     Address(format!("{}{member}", below(name, "/replace")))
 }
 
-/// The plan of a stop, and where its form goes.
+/// Links to the stop plan.
 pub fn stop(name: &EnsembleName) -> Address {
     Address(below(name, "/stop"))
 }
 
-/// The plan of a start, and where its form goes.
+/// Links to the start plan.
 pub fn start(name: &EnsembleName) -> Address {
     Address(below(name, "/start"))
 }
 
-/// The plan of a change of version, and where its form goes; without a version, the page that asks for one.
+/// Links to the upgrade plan, or to the choice of version if `version` is empty.
 pub fn upgrade(name: &EnsembleName, version: &str) -> Address {
     let version = if version.is_empty() { String::new() } else { format!("?{}", query::write(&[("version", version.to_owned())])) };
     Address(format!("{}{version}", below(name, "/upgrade")))
 }
 
-/// The settings, and where their form goes.
+/// Links to the settings form.
 pub fn configure(name: &EnsembleName) -> Address {
     Address(below(name, "/configure"))
 }
 
-/// The same with what was typed. An emptied field is not the same as one that was never there: it means the default.
+/// Links to the prefilled settings form. Empty fields are included, because they reset a setting to its default.
 pub fn configure_as(name: &EnsembleName, form: &ConfigureForm) -> Address {
     Address(format!("{}{}", below(name, "/configure"), query::whole(&form.pairs())))
 }
 
-/// The pod template, and where its form goes.
+/// Links to the pod template form.
 pub fn pod_template(name: &EnsembleName) -> Address {
     Address(below(name, "/pod-template"))
 }
 
-/// The same with what was typed. An emptied field is not the same as one that was never there: what stood in it goes.
+/// Links to the prefilled pod template form. Empty fields are included, because they remove the value.
 pub fn pod_template_as(name: &EnsembleName, form: &PodForm) -> Address {
     Address(format!("{}{}", below(name, "/pod-template"), query::whole(&form.pairs())))
 }
 
-/// The create form, and its review.
+/// Links to the form for a new ensemble, or to its review.
 pub fn create(form: &CreateForm) -> Address {
-    // An emptied field is not the same as one that was never there: those have values to begin with.
+    // Include empty fields, because omitted ones would get their defaults.
     let typed = if *form == CreateForm::default() { String::new() } else { query::whole(form) };
     Address(format!("/create{typed}"))
 }
 
-/// The search over everything.
+/// Links to the global search.
 pub fn search() -> Address {
     Address("/search".into())
 }
 
-/// Findings over the fleet.
+/// Links to the findings of the whole fleet.
 pub fn findings() -> Address {
     Address("/findings".into())
 }
 
-/// Where findings are accepted.
+/// Returns the form target that accepts findings.
 pub fn accept_findings() -> Address {
     Address("/findings/accept".into())
 }
 
-/// Where one counts again.
+/// Returns the form target that reopens an accepted finding.
 pub fn reopen_finding() -> Address {
     Address("/findings/reopen".into())
 }
 
-/// What an address says of the fleet after its `?`; empty where it says nothing.
+/// Returns the fleet page's query string, without the `?`. Empty if no field is set.
 pub fn query_of(query: &FleetQuery) -> String {
     query::filled(query)
 }
 
-/// The saved views, and the form that saves this one.
+/// Links to the saved views, with a form that saves this query.
 pub fn save_view(query: &FleetQuery) -> Address {
     Address(format!("/views{}", query::of(query)))
 }
 
-/// Where a view of the fleet is saved.
+/// Returns the form target that saves a fleet view.
 pub fn views() -> Address {
     Address("/views".into())
 }
 
-/// Where a saved view is removed.
+/// Returns the form target that removes a saved view.
 pub fn remove_view(id: &str) -> Address {
     Address(format!("/views/{}/remove", part(id)))
 }
 
-/// Objects of ZooKeeper that belong to no ensemble which is shown.
+/// Links to the ZooKeeper objects that belong to no listed ensemble.
 pub fn objects() -> Address {
     Address("/objects".into())
 }
 
-/// The page that asks for a change of one, and where its form goes.
+/// Links to the page for an action on one of those objects.
 pub fn object(name: &EnsembleName, deed: ObjectDeed) -> Address {
     let at = below(name, "").replacen("/ensembles", "/objects", 1);
     Address(format!("{at}/{}", deed.key()))
 }
 
-/// Operations.
 pub fn operations(query: &OperationQuery) -> Address {
     Address(format!("/operations{}", query::of(query)))
 }
 
-/// One operation.
 pub fn operation(id: &OperationId) -> Address {
     Address(format!("/operations/{}", part(&id.0)))
 }
 
-/// Where a wish for a running operation is sent.
+/// Returns the form target for a control request to a running operation.
 pub fn wish(id: &OperationId, wish: OperationWish) -> Address {
     Address(format!("{}/{}", operation(id).0, wish.key()))
 }
 
-/// The audit.
 pub fn audit(query: &AuditQuery) -> Address {
     Address(format!("/audit{}", query::of(query)))
 }
 
-/// The audit as a file of that kind, `csv` or `jsonl`.
+/// Links to the audit log export. `kind` is `csv` or `jsonl`.
 pub fn audit_export(query: &AuditQuery, kind: &str) -> Address {
     Address(format!("/api/v1/audit/export.{kind}{}", query::of(query)))
 }
 
-/// Where a program asks for an action on an ensemble.
+/// Returns the REST endpoint for an action on an ensemble.
 pub fn api_action(name: &EnsembleName, action: &str) -> Address {
     Address(format!("/api/v1{}", below(name, &format!("/{action}"))))
 }
 
-/// Where a program asks for a new ensemble.
+/// Returns the REST endpoint that creates an ensemble.
 pub fn api_ensembles() -> Address {
     Address("/api/v1/ensembles".into())
 }
 
-/// The sign-in page; afterwards it leads to `next`, a path of this panel.
+/// Links to the sign-in page, which afterwards redirects to the local path `next`.
 pub fn login(next: &str) -> Address {
     let next = if matches!(next, "" | "/") { String::new() } else { format!("?{}", query::write(&[("next", next.to_owned())])) };
     Address(format!("/login{next}"))
 }
 
-/// Where the company's sign-in begins, and where it leads at its end.
+/// Links to the start of the OIDC sign-in, which afterwards redirects to `next`.
 pub fn login_company(next: &str) -> Address {
     Address(login(next).0.replacen("/login", "/login/company", 1))
 }
 
-/// The sign-in page after a session that came from there has ended here.
+/// Links to the sign-in page shown after an OIDC user has signed out of Menagerie.
 pub fn login_left() -> Address {
     Address("/login?left=company".into())
 }
 
-/// Where that session ends there, too.
+/// Returns the URL that also ends the session at the identity provider.
 pub fn leave_company() -> Address {
     Address("/login/company/leave".into())
 }
 
-/// The sign-in page where the first administrator is made.
+/// Links to the sign-in page that creates the first administrator.
 pub fn login_first(secret: &str) -> Address {
     Address(format!("/login?{}", query::write(&[("first", secret.to_owned())])))
 }
 
-/// Where a secret signs in, once.
+/// Returns a one-time sign-in link.
 pub fn enter(secret: &str) -> Address {
     Address(format!("/enter/{}", part(secret)))
 }
 
-/// The sign-in page after a refusal, with the name that was typed; never with the password.
+/// Links to the sign-in page after a failure. Carries the entered name, but never the password.
 pub fn login_again(next: &str, first: &str, problem: &AppError, name: &str) -> String {
     let typed = [("name", name), ("first", first)].into_iter().filter(|(_, text)| !text.is_empty());
     let typed: Vec<_> = typed.map(|(key, text)| (key, text.to_owned())).collect();
@@ -314,43 +315,43 @@ pub fn login_again(next: &str, first: &str, problem: &AppError, name: &str) -> S
     if typed.is_empty() { page } else { format!("{page}&{}", query::write(&typed)) }
 }
 
-/// Where a language is chosen.
+/// Returns the form target that selects a language.
 pub fn language() -> Address {
     Address("/language".into())
 }
 
-/// Where a session is ended.
+/// Returns the form target that ends the session.
 pub fn logout() -> Address {
     Address("/logout".into())
 }
 
-/// The stream of the fleet page.
+/// Returns the fleet page's event stream.
 pub fn fleet_events(query: &FleetQuery) -> Address {
     Address(format!("/events/fleet{}", query::of(query)))
 }
 
-/// The stream of what surrounds every page, for a page that has none of its own.
+/// Returns the event stream of the page frame, for pages without their own.
 pub fn panel_events() -> Address {
     Address("/events/panel".into())
 }
 
-/// The stream of the list of operations.
+/// Returns the operation list's event stream.
 pub fn operations_events(query: &OperationQuery) -> Address {
     Address(format!("/events{}", operations(query).0))
 }
 
-/// The stream of an ensemble's page.
+/// Returns the ensemble page's event stream.
 pub fn ensemble_events(name: &EnsembleName) -> Address {
     Address(format!("/events{}", below(name, "")))
 }
 
-/// The stream of a znode's page.
+/// Returns the znode page's event stream.
 pub fn znode_events(name: &EnsembleName, query: &ZnodeQuery) -> Address {
     let EnsembleName { cluster, namespace, name } = name;
     Address(format!("/events/znodes/{}/{}/{}{}", part(cluster), part(namespace), part(name), query::of(query)))
 }
 
-/// The stream of an operation's page.
+/// Returns the operation page's event stream.
 pub fn operation_events(id: &OperationId) -> Address {
     Address(format!("/events{}", operation(id).0))
 }

@@ -1,4 +1,4 @@
-//! The addresses of packages.
+//! URLs for OpenSaola's packages and operators.
 
 use menagerie_model::{
     EnsembleName,
@@ -10,46 +10,47 @@ use menagerie_model::{
 
 use super::{Address, below, part, query};
 
-/// Packages of OpenSaola.
 pub fn packages() -> Address {
     Address("/packages".into())
 }
 
-/// The same, which says what was just done: the deed's word, or `publish`, and whether the platform has answered.
+/// Links to the packages page, with a notice about the last action.
+///
+/// `action` is an action's key or `publish`, and `is_done` says whether OpenSaola has responded.
 pub fn packages_after(deed: &str, package: &str, answered: bool) -> Address {
     let key = if answered { "done" } else { "waiting" };
     Address(format!("/packages?{}", query::write(&[(key, deed.to_owned()), ("package", package.to_owned())])))
 }
 
-/// The page that publishes, and where its forms go.
+/// Links to the page that publishes a package.
 pub fn publish(cluster: &str) -> Address {
     Address(format!("/packages/{}/publish", part(cluster)))
 }
 
-/// The plan of a change of a package, and where its form goes.
+/// Links to the plan of an action on a package.
 pub fn package(cluster: &str, package: &str, deed: PackageDeed) -> Address {
     Address(format!("/packages/{}/{}/{}", part(cluster), part(package), deed.key()))
 }
 
-/// The page that gives an ensemble another package, and where its form goes.
+/// Links to the page that moves an ensemble to another package.
 pub fn package_update(name: &EnsembleName) -> Address {
     Address(below(name, "/package"))
 }
 
-/// The page that makes an operator with what was typed, and where its form goes. The cluster stands in the path.
+/// Links to the prefilled form for a new operator. The cluster is in the path rather than the query.
 pub fn new_operator(form: &OperatorForm) -> Address {
     let typed = OperatorForm { cluster: String::new(), ..form.clone() };
-    // What was emptied was typed, too.
+    // Include empty fields, because omitted ones would get their defaults.
     let query = if typed == OperatorForm::default() { String::new() } else { query::whole(&typed) };
     Address(format!("/packages/{}/operator{query}", part(&form.cluster)))
 }
 
-/// The plan of a change of an operator, and where its form goes.
+/// Links to the plan of an action on an operator.
 pub fn operator(cluster: &str, namespace: &str, name: &str, deed: OperatorDeed) -> Address {
     Address(format!("/packages/{}/operators/{}/{}/{}", part(cluster), part(namespace), part(name), deed.key()))
 }
 
-/// The packages, which say what was just done to an operator, and whether the platform has answered.
+/// Links to the packages page, with a notice about the last action on an operator. `is_done` says whether OpenSaola has responded.
 pub fn operators_after(deed: OperatorDeed, operator: &str, answered: bool) -> Address {
     let key = if answered { "done" } else { "waiting" };
     Address(format!("/packages?{}", query::write(&[(key, deed.key().to_owned()), ("operator", operator.to_owned())])))

@@ -1,4 +1,4 @@
-//! Addresses of what has happened in an ensemble.
+//! URLs for an ensemble's logs and timeline.
 
 use menagerie_model::{
     EnsembleName,
@@ -7,17 +7,17 @@ use menagerie_model::{
 
 use super::{Address, below, query};
 
-/// The logs of its members.
+/// Links to the members' logs.
 pub fn logs(name: &EnsembleName, query: &LogQuery) -> Address {
     Address(format!("{}{}", below(name, "/logs"), query::of(query)))
 }
 
-/// The same as a file.
+/// Links to the download of the logs.
 pub fn logs_file(name: &EnsembleName, query: &LogQuery) -> Address {
     Address(format!("/api/v1{}{}", below(name, "/logs/export"), query::of(query)))
 }
 
-/// Its timeline and charts.
+/// Links to the timeline and charts.
 pub fn timeline(name: &EnsembleName, query: &TimelineQuery) -> Address {
     Address(format!("{}{}", below(name, "/timeline"), query::of(query)))
 }

@@ -1,4 +1,4 @@
-//! Which kind of page an address leads to: its keys depend on that.
+//! Classifies the page at a URL, which determines its keyboard shortcuts.
 
 /// A kind of page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -7,17 +7,15 @@ pub enum PageKind {
     List,
     /// An ensemble, with its actions.
     Ensemble,
-    /// A form or a plan, which can be left.
+    /// A form or a plan that the user can cancel.
     Plan,
-    /// An operation.
     Operation,
     /// Znodes, which can be edited.
     Znodes,
-    /// Any other.
     Other,
 }
 
-/// The kind of the page at a path below the base.
+/// Returns the kind of page at a path, given without the base path.
 pub fn page_kind(path: &str) -> PageKind {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
         ["" | "operations" | "audit" | "access"] => PageKind::List,

@@ -1,37 +1,38 @@
-//! The part of an address after `?`: written from the structs of the model, without their empty fields, and read back. Whatever cannot be
-//! read means the default, because any address may be typed by hand.
+//! Converts between the model's structs and query strings, leaving out empty fields.
+//!
+//! An invalid query parses as the default, because users can edit any URL.
 
 use serde::{Serialize, de::DeserializeOwned};
 
-/// `?a=b`, or nothing where every field is empty.
+/// Returns `?a=b` without the empty fields, or an empty string if all are empty.
 pub fn of<T: Serialize>(query: &T) -> String {
     let all = serde_urlencoded::to_string(query).unwrap_or_default();
     let set: Vec<&str> = all.split('&').filter(|pair| pair.split_once('=').is_some_and(|(_, value)| !value.is_empty())).collect();
     if set.is_empty() { String::new() } else { format!("?{}", set.join("&")) }
 }
 
-/// `a=b`, without the empty fields.
+/// Returns `a=b` without the empty fields.
 pub fn filled<T: Serialize>(query: &T) -> String {
     of(query).trim_start_matches('?').to_owned()
 }
 
-/// `?a=&b=c`, with every field.
+/// Returns `?a=&b=c` with every field.
 pub fn whole<T: Serialize>(query: &T) -> String {
     format!("?{}", serde_urlencoded::to_string(query).unwrap_or_default())
 }
 
-/// `a=b&c=d`, without the empty values.
+/// Returns `a=b&c=d` without the empty values.
 pub fn write(pairs: &[(&str, String)]) -> String {
     let set: Vec<_> = pairs.iter().filter(|(_, value)| !value.is_empty()).collect();
     serde_urlencoded::to_string(set).unwrap_or_default()
 }
 
-/// The struct that an address's query stands for.
+/// Parses a query string, falling back to the default.
 pub fn read<T: DeserializeOwned + Default>(query: &str) -> T {
     serde_urlencoded::from_str(query.trim_start_matches('?')).unwrap_or_default()
 }
 
-/// What a query stands for once one of its fields is emptied.
+/// Returns a copy of the query with one field emptied.
 pub fn clear<T: Clone>(query: &T, field: impl FnOnce(&mut T) -> &mut String) -> T {
     let mut other = query.clone();
     field(&mut other).clear();

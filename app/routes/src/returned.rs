@@ -1,4 +1,4 @@
-//! What a form was refused for, read from the address that the refusal led back to.
+//! The error of a rejected form, read from the URL that the rejection redirects to.
 
 use menagerie_model::{
     OperationId,
@@ -8,38 +8,38 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The fields that `Address::with_problem` writes.
+/// The query parameters that `Href::with_problem` writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Returned {
-    /// The problem's kind, as `AppError::key` says it; empty where nothing went wrong.
+    /// The error's `AppError::key`. Empty if there is no error.
     pub problem: String,
-    /// What was typed as the reason.
+    /// The reason that the user entered.
     pub reason: String,
-    /// The operation in the way.
+    /// The conflicting operation.
     pub operation: String,
-    /// Tries left to sign in.
+    /// The remaining sign-in attempts.
     pub tries: String,
-    /// Seconds to wait before the next one.
+    /// The seconds to wait before the next attempt.
     pub wait: String,
-    /// The field that is wrong, and how, as JSON.
+    /// The invalid field and its error, or the blocker, as JSON.
     pub fault: String,
-    /// What others said.
+    /// The error message from Kubernetes, OpenSaola or the identity provider.
     pub said: String,
-    /// The request, as in the log.
+    /// The request ID, as logged.
     pub request: String,
-    /// The name that was typed to sign in.
+    /// The name entered on the sign-in page.
     pub name: String,
-    /// The secret by which the first administrator is made.
+    /// The secret for creating the first administrator.
     pub first: String,
-    /// Where to go after signing in.
+    /// The path to redirect to after signing in.
     pub next: String,
-    /// What a session came from that has just ended here, and may go on there.
+    /// The sign-in method of the session that just ended. The provider's session may still be active.
     pub left: String,
 }
 
 impl Returned {
-    /// The HTTP status of the page that says it: that of the refusal itself, as a redirect cannot carry it. None where nothing went wrong.
+    /// Returns the error's HTTP status, or `None` if there is no error. The page responds with it, because the redirect couldn't.
     pub fn status(&self) -> Option<u16> {
         match self.problem.as_str() {
             "" => None,
@@ -57,22 +57,22 @@ impl Returned {
         }
     }
 
-    /// The field that is wrong, and how.
+    /// Returns the invalid field and its error.
     pub fn invalid(&self) -> Option<(Field, FieldFault)> {
         serde_json::from_str(&self.fault).ok()
     }
 
-    /// The znode that cannot be changed, and why.
+    /// Returns the znode that can't be changed, and the reason.
     pub fn znode(&self) -> Option<(ZnodePath, ZnodeObstacle)> {
         serde_json::from_str(&self.fault).ok()
     }
 
-    /// Why there is no backup, restore or snapshot.
+    /// Returns the reason why a backup, restore or snapshot was refused.
     pub fn backup(&self) -> Option<BackupObstacle> {
         serde_json::from_str(&self.fault).ok()
     }
 
-    /// The operation in the way.
+    /// Returns the conflicting operation.
     pub fn operation(&self) -> Option<OperationId> {
         (!self.operation.is_empty()).then(|| OperationId(self.operation.clone()))
     }

@@ -1,4 +1,4 @@
-//! What is looked at before the first pod goes, in English.
+//! English messages of the preflight checks, which run before the first pod is removed.
 
 use menagerie_model::{kubernetes::image::registry, plan::GuardFact};
 

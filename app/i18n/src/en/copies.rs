@@ -1,4 +1,4 @@
-//! What a deed would do to the copies of the data, in English.
+//! English messages about the data that an action could destroy.
 
 use menagerie_model::{
     operation::{Held, Trouble},
@@ -72,7 +72,7 @@ pub fn note(copies: &Copies) -> String {
     told.into()
 }
 
-/// After a pod was replaced the ensemble holds less than before.
+/// Describes data loss that was detected after a pod was replaced.
 pub fn lost(trouble: &Trouble) -> String {
     let Trouble::DataLost { pod, before, after } = trouble else { return String::new() };
     let held = |held: &Held| format!("{} at zxid {}", count(held.znodes, "znode", "znodes"), held.zxid);

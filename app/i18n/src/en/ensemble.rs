@@ -47,7 +47,7 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     about: "About",
     managed: "Managed by",
     managed_by: |status| {
-        // Several objects that make pods stand beside each other.
+        // The lowest layer can have several workloads, which are listed as siblings.
         let lowest = status.chain.last().map_or("", |layer| &layer.kind);
         let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
         let (beside, above): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
@@ -176,7 +176,7 @@ fn named(actions: &[ActionKind]) -> String {
     list(&actions.iter().map(|action| (PLAN.title_of)(*action).to_owned()).collect::<Vec<_>>())
 }
 
-/// What runs against what is declared.
+/// Describes how the running configuration differs from the declared one.
 fn configuration_is(status: &EnsembleStatus) -> String {
     let behind = |n: u16, what: &str| format!("{} {what}.", count(n, "member uses", "members use"));
     let differences = status.findings.iter().filter_map(|finding| match finding {

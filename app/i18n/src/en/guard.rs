@@ -1,4 +1,4 @@
-//! Guards in English: what was found, and why it matters.
+//! English messages of a plan's guards: the fact that was found, and a note on why it matters.
 
 use menagerie_model::{
     action::{create::Volumes, size::SizeFault},
@@ -290,7 +290,7 @@ fn note(fact: &GuardFact) -> String {
     }
 }
 
-/// `a`, `a or b`, `a, b or c`.
+/// Joins alternatives: `a`, `a or b`, `a, b or c`.
 fn either(pods: &[String]) -> String {
     match pods.split_last() {
         Some((last, [])) => last.clone(),

@@ -1,4 +1,4 @@
-//! Why there is no way to a cluster: in English the reasons speak for themselves, as they do in the log.
+//! English messages for why a cluster is inaccessible. They reuse the `Display` text that is also logged.
 
 use menagerie_model::kubernetes::no_access::NoAccess;
 

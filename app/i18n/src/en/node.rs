@@ -1,4 +1,4 @@
-//! Nodes in English: which could take a pod, and why the others could not.
+//! English messages about scheduling: which nodes could run a pod, and why the others could not.
 
 use menagerie_model::{
     kubernetes::node::{Misfit, NodeFit},
@@ -7,10 +7,12 @@ use menagerie_model::{
 
 use super::count;
 
-/// So many reasons are told one by one.
+/// Further reasons are only counted.
 const TOLD: usize = 4;
 
-/// `None of 3 nodes could take a pod: 2 lack the label disk=ssd, 1 has the taint dedicated=db:NoSchedule.`
+/// Summarises which nodes fit a pod.
+///
+/// For example `None of 3 nodes could take a pod: 2 lack the label disk=ssd, 1 has the taint dedicated=db:NoSchedule.`
 pub fn fit(fit: &NodeFit) -> String {
     let nodes = count(fit.nodes, "node", "nodes");
     let could = match (fit.nodes, fit.fit) {
@@ -44,7 +46,9 @@ fn misfit(why: &Misfit, nodes: u16) -> String {
     }
 }
 
-/// `3 members must run on different nodes, and 2 could take one.`
+/// Compares a required anti-affinity with the available nodes or zones.
+///
+/// For example `3 members must run on different nodes, and 2 could take one.`
 pub fn places(members: u16, places: Option<u16>, zones: bool) -> String {
     let members = count(members, "member", "members");
     match (places, zones) {

@@ -121,7 +121,7 @@ pub fn obstacle(obstacle: &OperatorObstacle) -> String {
     }
 }
 
-/// Whose the definition is, and who would lose by another.
+/// Explains who wrote the cluster's CRD, and what would break if it were replaced.
 fn definition(writers: &[String], lives: &[String]) -> String {
     let whose = match writers {
         [] => "The cluster's ZookeeperCluster definition is not from this package".to_owned(),

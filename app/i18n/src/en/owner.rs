@@ -1,4 +1,4 @@
-//! The stuck states of operators in English.
+//! English messages about owners and stuck operators.
 
 use menagerie_model::ensemble::owner_trouble::{EditedField, OwnerTrouble, UnheededChange};
 
@@ -125,7 +125,7 @@ const fn advice(trouble: &OwnerTrouble) -> &'static str {
     }
 }
 
-/// What is so and what to do, as two sentences.
+/// Returns the problem and its advice as two sentences.
 pub fn idle(trouble: &OwnerTrouble) -> String {
     let mut todo = advice(trouble).chars();
     let first = todo.next().map(|first| first.to_uppercase().to_string()).unwrap_or_default();

@@ -144,7 +144,7 @@ fn verdict(plan: &Plan) -> String {
     }
 }
 
-/// What becomes of requests when a connection is lost: ZooKeeper answers ConnectionLoss, which says neither yes nor no.
+/// On a lost connection, requests fail with ConnectionLoss, which does not say whether they were applied.
 const IN_PROGRESS: &str = "Requests in progress may or may not have been applied.";
 
 fn last_time(last: &LastTime, now: Timestamp) -> String {

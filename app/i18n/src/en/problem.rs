@@ -86,7 +86,7 @@ fn of(error: &AppError) -> Said {
     Said { what, so }
 }
 
-/// A refusal carries its kind; what else it said is on the page that it led back to.
+/// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
 fn returned(returned: &Returned) -> Option<Said> {
     let number = |text: &str| text.parse().unwrap_or(0);
     let both = |what: &str, so: &str| Some(Said { what: what.into(), so: so.into() });

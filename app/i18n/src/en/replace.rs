@@ -1,4 +1,4 @@
-//! Replacing a lost member in English.
+//! English messages about replacing a lost member.
 
 use menagerie_model::{
     Member,

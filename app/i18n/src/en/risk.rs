@@ -1,10 +1,10 @@
-//! What goes well until it does not: a heap that fills, an epoch that ends, and doors that stand open.
+//! English warnings for healthy ensembles, such as heap pressure, zxid rollover and open admin endpoints.
 
 use menagerie_model::ensemble::finding::{Finding, SkippedBy};
 
 use crate::number::bytes;
 
-/// A whole sentence; empty for findings that stand elsewhere.
+/// Describes a risk in a full sentence. Returns an empty string for other findings.
 pub fn fact(finding: &Finding) -> String {
     match finding {
         Finding::HeapCrowded { data_mb, heap_mb } => {
@@ -38,7 +38,6 @@ pub fn fact(finding: &Finding) -> String {
     }
 }
 
-/// What helps.
 pub const fn advice(finding: &Finding) -> &'static str {
     match finding {
         Finding::HeapCrowded { .. } => {

@@ -1,11 +1,11 @@
-//! Why members do not serve, by their own logs, in English.
+//! English messages about the faults that keep members from serving, as found in their logs.
 
 use menagerie_model::{MyId, ServerFault};
 
 use super::{finding::ones, list};
 use crate::number::thousands;
 
-/// A whole sentence.
+/// Describes the fault in a full sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
     let (who, many) = (ones(members), members.len() != 1);
     let (has, is) = if many { ("have", "are") } else { ("has", "is") };
@@ -43,7 +43,6 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
     }
 }
 
-/// What helps.
 pub const fn advice(fault: &ServerFault) -> &'static str {
     match fault {
         ServerFault::DiskFull { .. } => "expand the volume, or delete what ZooKeeper did not write there, such as heap dumps.",

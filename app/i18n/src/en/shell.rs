@@ -68,7 +68,7 @@ pub const SHELL: Shell = Shell {
     theme_dark: "Dark",
     live: "Live",
     live_ago: |span| match span {
-        // A beat comes every two seconds: until then nothing can be late.
+        // Heartbeats arrive every two seconds, so anything newer is current.
         Span::Seconds(0..=2) => "now".into(),
         other => format!("{} ago", (TIME.span)(other)),
     },
@@ -127,7 +127,7 @@ pub const SHELL: Shell = Shell {
     to_fleet: "To the fleet",
 };
 
-/// What is not known without it. The rest works.
+/// Describes what is unavailable without a permission. Everything else keeps working.
 fn lost(missing: &Permission) -> &'static str {
     match missing.resource.rsplit('/').next().unwrap_or_default() {
         "statefulsets" => "Ensembles there can't be found.",

@@ -1,4 +1,4 @@
-//! Stop and start in English: what speaks for and against them, and what a stopped ensemble says of itself.
+//! English messages about the guards of stop and start, and about stopped ensembles.
 
 use menagerie_model::{Timestamp, ensemble::driver::DriverKind, plan::GuardFact};
 
@@ -62,7 +62,7 @@ const fn why(driver: DriverKind) -> &'static str {
     }
 }
 
-/// A whole sentence about how it was stopped.
+/// Describes when and by whom the ensemble was stopped, and how many volumes are retained.
 pub fn finding(members: u16, since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
     let kept = if members == 0 { "No volumes are kept".to_owned() } else { format!("{} kept", count(members, "volume is", "volumes are")) };
     format!("{}. {kept}.", headline(since, by, now))

@@ -1,4 +1,4 @@
-//! The verdict on an ensemble in English.
+//! Builds the English verdict on an ensemble's health.
 
 use menagerie_model::{
     EnsembleStatus, Health, Member, MemberState, MyId, Timestamp,

@@ -1,9 +1,10 @@
-//! That a language is complete is the compiler's business. That nothing is left in another one is read from the sources, so that no branch of
-//! no sentence is missed.
+//! Checks the catalogues for untranslated text and banned phrases.
+//!
+//! The compiler ensures that each language is complete. These tests read the source files, so they cover every branch of every message.
 
 use std::{fs, path::Path};
 
-/// Proper names and the field's own words, which stay as they are in every language.
+/// Proper names and technical terms that are the same in every language.
 const NAMES: &[&str] = &[
     "SASL",
     "Pod",
@@ -40,7 +41,7 @@ const NAMES: &[&str] = &[
     "URL",
 ];
 
-/// String literals of a language's sources, with the file they stand in.
+/// Returns the string literals in a language's sources, as `(file name, text)`.
 fn literals(language: &str) -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(language);
     let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
@@ -56,7 +57,6 @@ fn is_chinese(c: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&c)
 }
 
-/// A text without its placeholders.
 fn said(text: &str) -> String {
     let mut depth = 0;
     text.chars()
@@ -104,7 +104,7 @@ fn both_catalogues_have_the_same_files() {
     assert_eq!(files("en"), files("zh"));
 }
 
-/// What reads as if it were translated. The rules are in docs/wording.md.
+/// Phrases that read like a poor translation. The rules are in docs/wording.md.
 const SLIPS: [&str; 16] = [
     "this panel",
     "the panel",

@@ -50,7 +50,7 @@ pub const ENSEMBLE: Ensemble = Ensemble {
     about: "关于",
     managed: "管理者",
     managed_by: |status| {
-        // Several objects that make pods stand beside each other.
+        // The lowest layer can have several workloads, which are listed as siblings.
         let lowest = status.chain.last().map_or("", |layer| &layer.kind);
         let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
         let (beside, above): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
@@ -177,7 +177,7 @@ fn named(actions: &[ActionKind]) -> String {
     actions.iter().map(|action| (PLAN.title_of)(*action)).collect::<Vec<_>>().join("、")
 }
 
-/// What runs against what is declared.
+/// Describes how the running configuration differs from the declared one.
 fn configuration_is(status: &EnsembleStatus) -> String {
     let behind = |n: u16, what: &str| format!("{}仍在使用{what}。", count(n, "个成员"));
     let differences = status.findings.iter().filter_map(|finding| match finding {

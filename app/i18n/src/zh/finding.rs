@@ -49,7 +49,7 @@ pub const FINDINGS: Findings = Findings {
     },
 };
 
-/// A kind's word as a title.
+/// Returns the title for a kind of finding.
 fn kind(word: &str) -> &'static str {
     match word {
         "member_down" => "成员宕机",
@@ -208,7 +208,7 @@ fn voter(votes: bool) -> &'static str {
     if votes { "投票成员" } else { "观察者" }
 }
 
-/// The cause as part of a sentence; Kubernetes' own sentences follow as they came, without their last full stop.
+/// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
 pub fn down(cause: &DownCause, pod: &str) -> String {
     let said = |what: String, message: &Option<String>| match message.as_deref().map(|m| m.trim_end_matches('.')) {
         Some(message) if !message.is_empty() => format!("{what}，“{message}”"),
@@ -225,7 +225,7 @@ pub fn down(cause: &DownCause, pod: &str) -> String {
     }
 }
 
-/// What helps, where nothing stands before it that it could refer to.
+/// Returns advice that names its object, for use without the finding's sentence before it.
 pub fn help(cause: &Finding) -> String {
     match cause {
         Finding::ObjectMissing { object, .. } => format!("创建 {object}；之后 Pod 会自行启动。"),

@@ -1,4 +1,4 @@
-//! Guards in Chinese: what was found, and why it matters.
+//! Chinese messages of a plan's guards: the fact that was found, and a note on why it matters.
 
 use menagerie_model::{action::create::Volumes, ensemble::driver::DriverKind, plan::GuardFact};
 

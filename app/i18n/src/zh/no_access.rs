@@ -1,4 +1,4 @@
-//! Why there is no way to a cluster.
+//! Chinese messages for why a cluster is inaccessible.
 
 use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 

@@ -1,4 +1,4 @@
-//! Nodes in Chinese: which could take a pod, and why the others could not.
+//! Chinese messages about scheduling: which nodes could run a pod, and why the others could not.
 
 use menagerie_model::{
     kubernetes::node::{Misfit, NodeFit},
@@ -7,10 +7,12 @@ use menagerie_model::{
 
 use super::count;
 
-/// So many reasons are told one by one.
+/// Further reasons are only counted.
 const TOLD: usize = 4;
 
-/// `3 个节点都不能接纳 Pod：2 个没有标签 disk=ssd，1 个有污点 dedicated=db:NoSchedule。`
+/// Summarises which nodes fit a pod.
+///
+/// For example `3 个节点都不能接纳 Pod：2 个没有标签 disk=ssd，1 个有污点 dedicated=db:NoSchedule。`
 pub fn fit(fit: &NodeFit) -> String {
     let nodes = count(fit.nodes, "个节点");
     let could = match (fit.nodes, fit.fit) {
@@ -43,7 +45,9 @@ fn misfit(why: &Misfit, nodes: u16) -> String {
     }
 }
 
-/// `3 个成员必须运行在不同节点上，只有 2 个节点可以接纳。`
+/// Compares a required anti-affinity with the available nodes or zones.
+///
+/// For example `3 个成员必须运行在不同节点上，有 2 个节点可以接纳。`
 pub fn places(members: u16, places: Option<u16>, zones: bool) -> String {
     let members = count(members, "个成员");
     match (places, zones) {

@@ -113,7 +113,7 @@ pub fn obstacle(obstacle: &OperatorObstacle) -> String {
     }
 }
 
-/// Whose the definition is, and who would lose by another.
+/// Explains who wrote the cluster's CRD, and what would break if it were replaced.
 fn definition(writers: &[String], lives: &[String]) -> String {
     let whose = match writers {
         [] => "集群中的 ZookeeperCluster 定义（CRD）不是此软件包的".to_owned(),

@@ -1,4 +1,4 @@
-//! The stuck states of operators in Chinese.
+//! Chinese messages about owners and stuck operators.
 
 use menagerie_model::ensemble::owner_trouble::{EditedField, OwnerTrouble, UnheededChange};
 
@@ -115,7 +115,7 @@ const fn advice(trouble: &OwnerTrouble) -> &'static str {
     }
 }
 
-/// What is so and what to do, as two sentences.
+/// Returns the problem and its advice as two sentences.
 pub fn idle(trouble: &OwnerTrouble) -> String {
     format!("{}{}", fact(trouble), advice(trouble))
 }

@@ -132,7 +132,7 @@ fn verdict(plan: &Plan) -> String {
     }
 }
 
-/// What becomes of requests when a connection is lost.
+/// On a lost connection, requests fail with ConnectionLoss, which does not say whether they were applied.
 const IN_PROGRESS: &str = "进行中的请求可能已执行，也可能没有执行。";
 
 fn last_time(last: &LastTime, now: Timestamp) -> String {

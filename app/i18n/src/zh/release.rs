@@ -1,8 +1,8 @@
-//! What is known against releases of ZooKeeper, in Chinese.
+//! Chinese messages about known issues in ZooKeeper releases.
 
 use menagerie_model::ensemble::release::{Known, ReleaseFlaw, vulnerabilities};
 
-/// A whole sentence; empty where nothing is known.
+/// Describes a release's known issue in one sentence. Returns an empty string if there is none.
 pub fn flaw(version: &str) -> String {
     let Some(known) = Known::against(version) else { return String::new() };
     let (since, fixed) = (known.since, known.fixed);
@@ -13,7 +13,7 @@ pub fn flaw(version: &str) -> String {
     }
 }
 
-/// That its branch gets no fixes any more; empty where it does.
+/// States that a release's branch no longer gets fixes. Returns an empty string if it is still supported.
 pub fn ended(version: &str) -> String {
     Known::ended(version).map_or_else(String::new, |Known { since, fixed, .. }| {
         format!("ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。")

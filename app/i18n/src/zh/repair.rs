@@ -1,4 +1,4 @@
-//! Repairs in Chinese: what speaks for and against one, its steps, and what has served on no member.
+//! Chinese messages about the guards and steps of a repair, and about unverified configuration.
 
 use menagerie_model::plan::{GuardFact, Step, Untried};
 

@@ -1,4 +1,4 @@
-//! Restarts that whoever runs an ensemble carries out, in Chinese, and who else could.
+//! Chinese messages about restart methods, and about restarts that the ensemble's owner performs.
 
 use menagerie_model::{
     ensemble::driver::{DriverKind, RolloutHold},
@@ -103,7 +103,7 @@ pub const fn step_note(trigger: &RestartTrigger) -> &'static str {
     }
 }
 
-/// Nobody acted on a trigger.
+/// Describes a restart trigger that no operator reacted to.
 pub fn unheard(trouble: &Trouble) -> String {
     let Trouble::TriggerUnheard { object, after_s, removed } = trouble else { return String::new() };
     let time = (TIME.took)(u64::from(*after_s) * 1000);

@@ -1,4 +1,4 @@
-//! Changes of size in Chinese: votes that change together, and what stands in the way of another size.
+//! Chinese messages about scaling: its guards, and the steps that add or remove votes.
 
 use menagerie_model::{
     MyId,

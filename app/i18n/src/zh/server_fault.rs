@@ -1,11 +1,11 @@
-//! Why members do not serve, by their own logs, in Chinese.
+//! Chinese messages about the faults that keep members from serving, as found in their logs.
 
 use menagerie_model::{MyId, ServerFault};
 
 use super::{finding::ones, list};
 use crate::number::thousands;
 
-/// A whole sentence.
+/// Describes the fault in a full sentence.
 pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
     let who = ones(members);
     match fault {
@@ -36,7 +36,6 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
     }
 }
 
-/// What helps.
 pub const fn advice(fault: &ServerFault) -> &'static str {
     match fault {
         ServerFault::DiskFull { .. } => "扩大卷，或删除其中不是 ZooKeeper 写入的文件，例如堆转储。",

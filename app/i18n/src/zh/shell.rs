@@ -66,7 +66,7 @@ pub const SHELL: Shell = Shell {
     theme_dark: "深色",
     live: "实时",
     live_ago: |span| match span {
-        // A beat comes every two seconds: until then nothing can be late.
+        // Heartbeats arrive every two seconds, so anything newer is current.
         Span::Seconds(0..=2) => "刚刚".into(),
         other => format!("{}前", (TIME.span)(other)),
     },
@@ -123,7 +123,7 @@ pub const SHELL: Shell = Shell {
     to_fleet: "前往集群总览",
 };
 
-/// What is not known without it. The rest works.
+/// Describes what is unavailable without a permission. Everything else keeps working.
 fn lost(missing: &Permission) -> &'static str {
     match missing.resource.rsplit('/').next().unwrap_or_default() {
         "statefulsets" => "在那里找不到任何集群。",

@@ -1,4 +1,4 @@
-//! The verdict on an ensemble in Chinese.
+//! Builds the Chinese verdict on an ensemble's health.
 
 use menagerie_model::{
     EnsembleStatus, Health, Member, MemberState, MyId, Timestamp,

@@ -107,7 +107,7 @@ pub const ZNODES: Znodes = Znodes {
     no_match: |prefix| format!("没有以“{prefix}”开头的子节点。"),
 };
 
-/// `214 字节`, `9.1 MB`.
+/// Formats a size: `214 字节`, `9.1 MB`.
 pub fn bytes(value: u64) -> String {
     match value {
         0..=999 => format!("{value} 字节"),
