@@ -1,4 +1,5 @@
-//! The router and what lives as long as the page. Every page is rendered whole before it is sent, so that it reads without scripts.
+//! The router and the state that lives as long as the document. Every page is fully rendered before it is sent, so it works without
+//! scripts.
 
 mod paths;
 mod table;
@@ -18,7 +19,7 @@ use crate::{
     ui::erased,
 };
 
-/// The whole panel.
+/// The root component.
 #[component]
 pub fn App() -> impl IntoView {
     provide_meta_context();

@@ -11,13 +11,13 @@ use menagerie_model::Language;
 #[cfg(not(feature = "ssr"))]
 pub use self::loaded::{are_there_for_pages, load_for_pages};
 
-/// The language of the page that is being made or shown. On the server the request's door has put it into the context.
+/// Returns the language of the page being rendered, which the request handler has put into the context.
 #[cfg(feature = "ssr")]
 pub fn language() -> Language {
     leptos::prelude::use_context::<Language>().unwrap_or_default()
 }
 
-/// In the browser: that of the document.
+/// Returns the document's language.
 #[cfg(not(feature = "ssr"))]
 pub fn language() -> Language {
     static OF_DOCUMENT: std::sync::OnceLock<Language> = std::sync::OnceLock::new();
@@ -27,18 +27,18 @@ pub fn language() -> Language {
     })
 }
 
-/// The words of the person who reads.
+/// Returns the messages in the current language.
 pub fn words() -> &'static Words {
     Words::of(language())
 }
 
-/// The server has them all.
+/// Returns `true`: the server has all messages compiled in.
 #[cfg(feature = "ssr")]
 pub const fn are_there_for_pages() -> bool {
     true
 }
 
-/// The server has them all.
+/// Resolves to `true` at once: the server has all messages compiled in.
 #[cfg(feature = "ssr")]
 pub fn load_for_pages() -> impl Future<Output = bool> {
     std::future::ready(true)

@@ -1,4 +1,4 @@
-//! What surrounds every page: navigation, the bar with crumbs and live mark, banners, the key line. It knows no page.
+//! The layout around every page: navigation, top bar, banners and shortcut hints. It doesn't depend on any page.
 
 mod banners;
 mod crumbs;
@@ -28,7 +28,7 @@ use crate::{
     ui::{Icon, IconName, drawn},
 };
 
-/// The product's mark and name.
+/// The logo and product name.
 #[component]
 pub fn Brand() -> impl IntoView {
     view! {
@@ -42,7 +42,7 @@ pub fn Brand() -> impl IntoView {
     }
 }
 
-/// The frame of every page but sign-in.
+/// The layout of every page that needs a sign-in.
 #[component]
 pub fn Layout() -> impl IntoView {
     let w = &words().shell;
@@ -95,7 +95,7 @@ pub fn Layout() -> impl IntoView {
     }
 }
 
-/// Where changes are said to those who listen.
+/// ARIA live regions that announce changes to screen readers.
 #[component]
 fn Spoken() -> impl IntoView {
     let announcer = use_announcer();

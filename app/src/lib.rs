@@ -1,5 +1,7 @@
-//! The words of Menagerie and its pages. Compiled twice: feature `ssr` renders on the server, feature `hydrate` brings pages to life in the
-//! browser. Nothing here compiles a database, a Kubernetes client or a notion of a session.
+//! Menagerie's web UI, written in Leptos. `App` is the root component, and pages get their data through `server_fns`.
+//!
+//! The crate is compiled twice: with the feature `ssr` to render on the server, and with `hydrate` to run in the browser. It must not
+//! depend on a database, a Kubernetes client or session handling.
 
 #![recursion_limit = "512"]
 
@@ -21,7 +23,9 @@ pub use crate::app::App;
 #[cfg(feature = "ssr")]
 pub use crate::state::Company;
 
-/// Brings the page in the browser to life, which is below this path. Without its words it stays as it came, and works as it does without scripts.
+/// Hydrates the page, which is served under the path `base`.
+///
+/// Returns `false` if its messages fail to load. The page then stays as the server rendered it, and works as it does without scripts.
 #[cfg(feature = "hydrate")]
 pub async fn hydrate(base: String) -> bool {
     menagerie_routes::set_base(&base);

@@ -1,4 +1,5 @@
-//! One file a page; its own parts lie beneath it. A page composes: it asks, follows its stream, and names its parts.
+//! One module per page, with its own components in submodules. A page requests its data, subscribes to its event stream and composes
+//! components.
 
 mod access;
 mod alert_rules;
@@ -57,7 +58,7 @@ mod znodes;
 
 pub use apart::Page;
 pub use not_found::NotFound;
-// No link leads there, and its document has no scripts.
+// No link leads to the status page and it has no scripts, so the browser never renders it.
 #[cfg(not(feature = "ssr"))]
 use not_found::NotFound as Status;
 #[cfg(feature = "ssr")]

@@ -1,4 +1,4 @@
-//! Parts shaped by the domain, used by two pages or more. They are drawn from the model's types and know no page.
+//! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
 mod counters_behind;
 mod differences;

@@ -1,4 +1,4 @@
-//! The HTTP status of the page or server function that is being answered.
+//! The HTTP status of the current page's or server function's response.
 
 use leptos::prelude::*;
 use menagerie_model::error::AppError;
@@ -11,7 +11,7 @@ pub(crate) fn set_error_status(error: &AppError) {
     }
 }
 
-/// Gives the page or the call that is being answered an HTTP status.
+/// Sets the HTTP status of the current response. Does nothing for `None`.
 pub fn say_status(status: Option<u16>) {
     if let (Some(status), Some(response)) = (status, use_context::<leptos_axum::ResponseOptions>()) {
         response.set_status(http::StatusCode::from_u16(status).unwrap_or(http::StatusCode::INTERNAL_SERVER_ERROR));

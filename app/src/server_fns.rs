@@ -59,104 +59,104 @@ pub(crate) use self::told::{Asked, ask};
 pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
 reads! {
-    /// One page of accounts.
+    /// Lists one page of accounts.
     "list_people" => fn list_people(query: PeopleQuery) -> Result<PeoplePage, AppError>;
-    /// Why whoever asks may do something, or not.
+    /// Explains why the user has or lacks a permission.
     "get_why" => fn get_why(#[server(default)] query: WhyQuery) -> Result<Why, AppError>;
-    /// API tokens.
+    /// Lists API tokens.
     "list_tokens" => fn list_tokens() -> Result<TokensPage, AppError>;
-    /// The company's sign-in.
+    /// Returns the OIDC provider's status, group rules and users.
     "get_company" => fn get_company(query: CompanyQuery) -> Result<CompanyPage, AppError>;
-    /// Credentials for ensembles.
+    /// Lists the credentials for ensembles.
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
-    /// The own web sessions.
+    /// Lists the user's own web sessions.
     "list_sessions" => fn list_sessions() -> Result<SessionsPage, AppError>;
-    /// Who is looking.
+    /// Returns the signed-in user and the data that the layout shows.
     "get_viewer" => fn get_viewer() -> Result<Viewer, UnreadError>;
-    /// What fires in a part of the fleet; everywhere where that is none.
+    /// Lists the alerts in `scope`, or in the whole fleet if it is empty.
     "list_alerts" => fn list_alerts(#[server(default)] scope: String) -> Result<AlertsPage, AppError>;
-    /// The rules of alerts as they are applied there.
+    /// Returns the alert rules in effect in `scope`.
     "get_alert_rules" => fn get_alert_rules(#[server(default)] scope: String) -> Result<RulesPage, AppError>;
-    /// Who is told of alerts.
+    /// Lists the alert receivers and their deliveries.
     "list_receivers" => fn list_receivers() -> Result<ReceiversPage, AppError>;
-    /// What a loss of nodes, zones or pods would cost.
+    /// Predicts the impact of losing nodes, zones or pods.
     "what_if" => fn what_if(#[server(default)] query: WhatIfQuery) -> Result<WhatIfPage, AppError>;
-    /// The links to an ensemble's status page.
+    /// Lists the links to an ensemble's status page.
     "list_status_links" => fn list_status_links(name: EnsembleName) -> Result<StatusLinksPage, AppError>;
-    /// One page of the audit.
+    /// Lists one page of audit events.
     "list_audit" => fn list_audit(query: AuditQuery) -> Result<AuditPage, AppError>;
-    /// The settings with what is wrong in a form, and its review.
+    /// Returns the current settings, the form's errors and, for a review, its plan.
     "get_configure" => fn get_configure(name: EnsembleName, form: ConfigureForm) -> Result<ConfigurePage, AppError>;
-    /// The create form with its faults, and its review.
+    /// Returns the creation form with its errors and, for a review, its plan.
     "get_create" => fn get_create(form: CreateForm) -> Result<CreatePage, AppError>;
-    /// One ensemble.
+    /// Returns the data of an ensemble's page.
     "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, AppError>;
-    /// All of them.
+    /// Lists the findings of the whole fleet.
     "list_findings" => fn list_findings() -> Result<FindingsPage, AppError>;
-    /// One page of the fleet.
+    /// Lists one page of ensembles.
     "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, UnreadError>;
-    /// The newest entries of its members' logs.
+    /// Returns the newest log entries of an ensemble's members.
     "get_logs" => fn get_logs(name: EnsembleName, #[server(default)] query: LogQuery) -> Result<LogPage, AppError>;
-    /// One object, whole.
+    /// Returns the full manifest of one of an ensemble's objects.
     "get_manifest" => fn get_manifest(name: EnsembleName, #[server(default)] query: ManifestQuery) -> Result<Manifest, AppError>;
-    /// All of them.
+    /// Lists leftover volumes and hidden workloads.
     "list_objects" => fn list_objects() -> Result<ObjectsPage, AppError>;
-    /// What a change of one would do.
+    /// Plans removing leftover volumes, or hiding or showing a workload.
     "plan_object" => fn plan_object(#[server(default)] query: ObjectQuery) -> Result<ObjectPlan, AppError>;
-    /// One page of operations.
+    /// Lists one page of operations.
     "list_operations" => fn list_operations(query: OperationQuery) -> Result<OperationsPage, AppError>;
-    /// One operation.
+    /// Returns the data of an operation's page.
     "get_operation" => fn get_operation(id: OperationId) -> Result<OperationPage, AppError>;
-    /// The packages of every cluster.
+    /// Lists the packages of every cluster.
     "list_packages" => fn list_packages() -> Result<PackagesPage, AppError>;
-    /// The page that publishes.
+    /// Returns the data of the page that publishes a package.
     "get_publish" => fn get_publish(cluster: String) -> Result<PublishPage, AppError>;
-    /// What a change of a package would do.
+    /// Plans a change to a package.
     "plan_package" => fn plan_package(query: PackageQuery) -> Result<PackagePlan, AppError>;
-    /// What asking for another package would do to an ensemble.
+    /// Plans moving an ensemble to another package.
     "plan_package_update" => fn plan_package_update(name: EnsembleName) -> Result<PackageUpdate, AppError>;
-    /// The form of a new operator, what is wrong in it, and its review.
+    /// Returns the form for a new operator with its errors and, for a review, its plan.
     "get_operator" => fn get_operator(form: OperatorForm) -> Result<OperatorPage, AppError>;
-    /// What a change of an operator would do.
+    /// Plans a change to an operator.
     "plan_operator" => fn plan_operator(query: OperatorQuery) -> Result<OperatorPlan, AppError>;
-    /// What a restart would do by somebody, and who else could do it.
+    /// Plans a restart with the given method and lists the other methods.
     "get_restart" => fn get_restart(name: EnsembleName, #[server(default)] by: RestartBy) -> Result<RestartPage, AppError>;
-    /// What a deletion would do, with the volumes or without.
+    /// Plans deleting an ensemble, with or without its volumes.
     "plan_delete" => fn plan_delete(name: EnsembleName, volumes: bool) -> Result<Plan, AppError>;
-    /// What a stop would do.
+    /// Plans stopping an ensemble.
     "plan_stop" => fn plan_stop(name: EnsembleName) -> Result<Plan, AppError>;
-    /// What a start would do.
+    /// Plans starting an ensemble.
     "plan_start" => fn plan_start(name: EnsembleName) -> Result<Plan, AppError>;
-    /// What a repair would do.
+    /// Plans a repair.
     "plan_repair" => fn plan_repair(name: EnsembleName) -> Result<Plan, AppError>;
-    /// What replacing a lost member would do.
+    /// Plans replacing a lost member.
     "plan_replace" => fn plan_replace(name: EnsembleName, myid: MyId) -> Result<Plan, AppError>;
-    /// What a change of size would do.
+    /// Plans scaling an ensemble.
     "plan_scale" => fn plan_scale(name: EnsembleName, to: u16) -> Result<Plan, AppError>;
-    /// What a change of version would do. The image is the configuration's.
+    /// Plans a version change. The image comes from Menagerie's configuration.
     "plan_upgrade" => fn plan_upgrade(name: EnsembleName, version: String) -> Result<Plan, AppError>;
-    /// Which versions can be chosen.
+    /// Lists the versions that an ensemble can change to.
     "get_upgrade" => fn get_upgrade(name: EnsembleName) -> Result<UpgradePage, AppError>;
-    /// The pod template with what is wrong in a form, and its review.
+    /// Returns the current pod template, the form's errors and, for a review, its plan.
     "get_pod_template" => fn get_pod_template(name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError>;
-    /// What has the words.
+    /// Runs the global search.
     "search" => fn search(#[server(default)] q: String) -> Result<Vec<Found>, AppError>;
-    /// What happened to it, and its numbers.
+    /// Returns an ensemble's past events and metrics.
     "get_timeline" => fn get_timeline(name: EnsembleName, #[server(default)] query: TimelineQuery) -> Result<TimelinePage, AppError>;
-    /// A znode, and the tree opened along its path.
+    /// Returns a znode, and the tree expanded along its path.
     "get_znode" => fn get_znode(name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError>;
-    /// The form that changes a znode. It answers with the status of what it was refused for.
+    /// Returns the form that changes a znode. If a submission was rejected, the response has that error's HTTP status.
     "get_znode_change" => fn get_znode_change(name: EnsembleName, deed: String, form: ZnodeForm) -> Result<(ZnodeChangePage, Option<AppError>), AppError>;
-    /// What an import from a file would do.
+    /// Previews an import from a file.
     "get_znode_import" => fn get_znode_import(name: EnsembleName) -> Result<ImportPage, AppError>;
-    /// The next piece of a search below a znode.
+    /// Returns the next batch of a subtree search.
     "find_znodes" => fn find_znodes(name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError>;
-    /// Who is connected to an ensemble.
+    /// Lists the clients connected to an ensemble.
     "list_clients" => fn list_clients(name: EnsembleName) -> Result<Clients, AppError>;
-    /// The next piece of a comparison of two trees.
+    /// Returns the next batch of a comparison of two subtrees.
     "compare_znodes" => fn compare_znodes(name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError>;
-    /// How much the branches below a znode hold.
+    /// Returns the sizes of the subtrees under a znode.
     "get_znode_usage" => fn get_znode_usage(name: EnsembleName, path: String) -> Result<UsagePage, AppError>;
-    /// An ensemble's backups.
+    /// Lists an ensemble's backups and restores.
     "get_backups" => fn get_backups(name: EnsembleName) -> Result<BackupsPage, AppError>;
 }

@@ -1,4 +1,5 @@
-//! The HTML document around the page: language, theme, style, the sprite, and the content policy with this answer's nonce. No inline styles.
+//! The HTML document around every page: language, theme, stylesheet, icon sprite, and the Content Security Policy with this response's
+//! nonce. Inline styles aren't allowed.
 
 use http::{HeaderValue, header};
 use leptos::{nonce::use_nonce, prelude::*};
@@ -8,17 +9,17 @@ use menagerie_routes as routes;
 
 use crate::{App, i18n::language, state};
 
-/// Icons and marks, each once.
+/// The SVG sprite that defines each icon once.
 const SPRITE: &str = include_str!("shell/sprite.svg");
 
-/// The form in which the server has the page's program.
+/// The kind of WebAssembly bundle that the server has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scripts {
-    /// Not at all. Pages work, but don't update by themselves.
+    /// No bundle. Pages work, but don't update live.
     None,
-    /// In one file, as `cargo leptos` builds it.
+    /// One file, as `cargo leptos` builds it.
     Whole,
-    /// With parts that are downloaded on demand.
+    /// A main file, and chunks that are downloaded on demand.
     Split,
 }
 
@@ -50,7 +51,8 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
     }
 }
 
-/// Loads the page's program beside the document, and lets it take over. Leptos' own component names the files by how its crate was compiled.
+/// Loads the bundle in parallel with the document, and starts hydration. Leptos' own component isn't used, because its file names depend on
+/// how its crate was compiled.
 #[component]
 fn Hydration(is_split: bool) -> impl IntoView {
     let [script, parts, program] = ["/pkg/menagerie.js", "/pkg/parts.js", "/pkg/menagerie.wasm"].map(|path| routes::at(path).to_string());
@@ -69,7 +71,7 @@ fn Hydration(is_split: bool) -> impl IntoView {
     }
 }
 
-/// Only our own scripts run. A page with a nonce must not be kept by anyone.
+/// Sets a Content Security Policy that allows only Menagerie's own scripts, and forbids caching, because the page contains a nonce.
 fn provide_policy(reload_port: Option<u16>) {
     let (Some(nonce), Some(response)) = (use_nonce(), use_context::<ResponseOptions>()) else { return };
     let reload = reload_port.map(|port| format!("; connect-src 'self' ws://*:{port}")).unwrap_or_default();

@@ -1,5 +1,5 @@
-//! What lives longer than one view: the clock, the event stream, the theme, keys, announcements, and what the address says. Each is one named
-//! context with a pair of functions. None of them knows a page.
+//! State that outlives a single view: the clock, event stream, theme, shortcuts, announcements and URL. Each context has a `provide_*` and
+//! a `use_*` function. Nothing here depends on a page.
 
 mod address;
 mod announce;

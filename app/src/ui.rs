@@ -1,4 +1,5 @@
-//! Leaves of look and feel. Keyboard and ARIA are settled here once. They know the words and the model's plain types, never a page.
+//! Basic UI components, which handle keyboard access and ARIA in one place. They depend on the messages and the model's plain types, but
+//! never on a page.
 
 mod badge;
 mod copy;

@@ -1,18 +1,18 @@
-//! The browser's entry: it brings the rendered page to life. Nothing else stands here.
+//! The WebAssembly entry point, which hydrates the server-rendered page. All other browser code belongs in `app`.
 
-// The types of a whole page nest deeper than the compiler's default where components are not erased, as in a release.
+// Page types exceed the default limit when components aren't erased, as in release builds.
 #![recursion_limit = "256"]
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Takes over the page that the server rendered.
+/// Hydrates the page that the server rendered.
 #[wasm_bindgen]
 pub async fn hydrate() {
     console_error_panic_hook::set_once();
     let root = leptos::prelude::document().document_element();
     let base = root.as_ref().and_then(|root| root.get_attribute("data-base")).unwrap_or_default();
     let is_live = app::hydrate(base).await;
-    // Tests of the page wait for this mark: before it a click does what it does without scripts.
+    // Browser tests wait for this attribute. Until it is set, clicks behave as they do without scripts.
     if let Some(root) = root.filter(|_| is_live) {
         let _ = root.set_attribute("data-hydrated", "true");
     }

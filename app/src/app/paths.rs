@@ -1,9 +1,9 @@
-//! How the router reads a path.
+//! Path matchers for the router.
 
 use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment};
 use menagerie_routes as routes;
 
-/// What stands before every path: the browser's addresses begin with the base, those that reach the server do not.
+/// The base path. URLs in the browser start with it, but those that reach the server don't.
 #[derive(Clone, Copy, Debug)]
 pub struct Base;
 
@@ -20,7 +20,7 @@ impl PossibleRouteMatch for Base {
     fn generate_path(&self, _path: &mut Vec<PathSegment>) {}
 }
 
-/// Segments, of which those with a colon are parameters.
+/// A route pattern. Segments that start with a colon are parameters.
 #[derive(Clone, Copy, Debug)]
 pub struct Pattern(pub &'static str);
 

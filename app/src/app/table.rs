@@ -1,11 +1,11 @@
-//! Which page an address shows. As data: a route of a type of its own for each would be a tenth of what a browser loads first.
+//! The route table. It is data because a separate type for each route would make up a tenth of the browser's initial download.
 
 use crate::pages::Page;
 
-/// Those that need nobody to be signed in, and have no frame.
+/// Pages that need no sign-in and have no layout.
 pub const ALONE: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page::Status)];
 
-/// All others. The first that fits counts.
+/// Pages inside the layout. The first match wins.
 pub const FRAMED: &[(&str, Page)] = &[
     ("/", Page::Fleet),
     ("/ensembles/:cluster/:namespace/:name", Page::Ensemble),

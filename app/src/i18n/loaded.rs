@@ -1,4 +1,5 @@
-//! The words in a browser. Those of the fleet and the frame come with the program; for all other pages each language has a file.
+//! Message loading in the browser. The main bundle has the messages of the fleet page and the layout. Those of all other pages are in one
+//! file per language.
 
 use std::sync::LazyLock;
 
@@ -28,9 +29,9 @@ on_demand! {
     }
 }
 
-/// Fetches the words of all other pages in the document's language, and answers whether they came.
+/// Downloads the messages of the other pages in the document's language. Resolves to `false` on failure.
 pub fn load_for_pages() -> impl Future<Output = bool> + Send {
-    // A browser has one thread.
+    // The browser is single-threaded.
     send_wrapper::SendWrapper::new(async {
         let words = match language() {
             Language::English => english_pages().await,
@@ -44,7 +45,7 @@ pub fn load_for_pages() -> impl Future<Output = bool> + Send {
     })
 }
 
-/// Whether those have come. A view that asks is drawn again when they do.
+/// Returns whether the page messages have loaded. A view that calls this renders again when they do.
 pub fn are_there_for_pages() -> bool {
     PAGES_CAME.track();
     DOWNLOADED_PAGES.get().is_some()

@@ -1,8 +1,8 @@
-//! On the fleet a browser has only the first of the words. That the code of that page names no others is read from its sources.
+//! Scans the fleet page's sources to check that it uses only the messages in the main bundle.
 
 use std::{fs, path::Path};
 
-/// The fleet, the frame, and what they are made of.
+/// The sources of the fleet page, the layout and their components.
 const FIRST_PAGE: [&str; 11] = [
     "layout.rs",
     "layout",
@@ -16,7 +16,7 @@ const FIRST_PAGE: [&str; 11] = [
     "state",
     "ui",
 ];
-/// These ask first whether the others have come, or name them only on the server.
+/// Files that first check that the other messages have loaded, or use them only on the server.
 const CAREFUL: [&str; 3] = ["layout/crumbs.rs", "ui/problem.rs", "state/address.rs"];
 
 fn named(path: &Path) -> Vec<String> {

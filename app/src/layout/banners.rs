@@ -1,4 +1,4 @@
-//! What is wrong with the panel itself or around it, in the flow above every page, worst first.
+//! Banners above every page about problems in Menagerie or its environment, most severe first.
 
 use leptos::prelude::*;
 use menagerie_model::{Viewer, fleet::what_if::WhatIfQuery};
@@ -11,7 +11,8 @@ use crate::{
     ui::{Note, Shape, awaited, drawn, erased},
 };
 
-/// Banners: the stream is lost; the database does not answer; stored rows are unreadable; above the fleet, nodes with members are cordoned.
+/// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run
+/// members.
 #[component]
 pub fn Banners(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
     let w = &words().shell;

@@ -1,4 +1,4 @@
-//! Where the page stands, read from its address.
+//! Breadcrumbs, derived from the URL.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -17,11 +17,10 @@ use crate::{
     ui::drawn,
 };
 
-/// One step of the way: its name, and its address unless it is the page itself.
+/// A breadcrumb's label and URL. The current page has no URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Crumb(String, Option<String>);
 
-/// The way to this page.
 #[component]
 pub fn Crumbs() -> impl IntoView {
     let path = here();
@@ -125,7 +124,7 @@ fn page_name(page: &str) -> &'static str {
     }
 }
 
-/// Every deed has a page under its own word, with the dash of addresses.
+/// Parses an action from its URL segment, which is its key with dashes for underscores.
 fn action(page: &str) -> Option<ActionKind> {
     ActionKind::from_key(&page.replace('-', "_"))
 }

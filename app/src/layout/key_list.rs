@@ -1,4 +1,4 @@
-//! The keys: the few below every page, and the list of all of them.
+//! Help for keyboard shortcuts: hints in the footer, and a dialog that lists them all.
 
 use leptos::prelude::*;
 use menagerie_model::Language;
@@ -10,11 +10,11 @@ use crate::{
     ui::{Kept, drawn, kept},
 };
 
-/// The line and the list as the server drew them: in one language they are the same on every page of a kind.
+/// Server-rendered HTML of the footer and the dialog, which depends only on the language and the kind of page.
 static LINE: Kept<(Language, PageKind), ()> = Kept::new();
 static LIST: Kept<Language, ()> = Kept::new();
 
-/// The line below every page: what keys do there.
+/// The footer with the current page's shortcuts.
 #[component]
 pub fn KeyLine() -> impl IntoView {
     let path = here();
@@ -35,7 +35,7 @@ fn line(kind: PageKind) -> impl IntoView {
     }
 }
 
-/// The list of all keys, opened by `?`.
+/// The dialog that lists all shortcuts. `?` opens it.
 #[component]
 pub fn KeyList() -> impl IntoView {
     let w = &words().shell;

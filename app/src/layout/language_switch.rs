@@ -1,4 +1,4 @@
-//! The choice of language: a plain form, so that it works without scripts. Each language is named in itself.
+//! The language switch. It is a plain form, so it works without scripts.
 
 use leptos::prelude::*;
 use menagerie_model::Language;
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::i18n::{language, words};
 
-/// English, 中文.
+/// One button per language, labelled in that language.
 #[component]
 pub fn LanguageSwitch() -> impl IntoView {
     let own = language();

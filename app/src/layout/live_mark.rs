@@ -1,4 +1,4 @@
-//! The live mark. Text, not a live region: it changes every second and nobody wants to hear that. A page that follows nothing has none.
+//! The live indicator, shown only on pages that get updates. It isn't an ARIA live region, because it changes every second.
 
 use leptos::{either::EitherOf3, prelude::*};
 use menagerie_i18n::time::Span;
@@ -9,7 +9,7 @@ use crate::{
     ui::drawn,
 };
 
-/// Whether what is shown follows the ensembles by itself. Its place is kept, so that nothing moves when it appears.
+/// Shows whether the page is receiving updates. Its space is reserved, so the layout doesn't shift when it appears.
 #[component]
 pub fn LiveMark() -> impl IntoView {
     let w = &words().shell;

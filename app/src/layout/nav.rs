@@ -1,5 +1,5 @@
-//! Pages, clusters with their own state, and the person. The same in the side and in the menu of narrow windows. Counts and clusters follow
-//! the stream of the page.
+//! The navigation: pages, clusters and the user menu. It appears in the sidebar, and in a menu in narrow windows. The event stream updates
+//! its counts and clusters.
 
 mod cluster;
 
@@ -17,10 +17,9 @@ use crate::{
     ui::{Icon, IconName, Kept, awaited, drawn, erased, kept},
 };
 
-/// Navigations as the server drew them last, by address and what the switches show: every page has two.
+/// Server-rendered navigation HTML by path, language and theme. Every page contains it twice.
 static DRAWN: Kept<(String, Language, Theme), Viewer> = Kept::new();
 
-/// Navigation.
 #[component]
 pub fn Nav(viewer: Asked<Viewer, UnreadError>) -> impl IntoView {
     let shown = (here().get_untracked(), language(), use_theme().get_untracked());
@@ -96,7 +95,7 @@ fn Known(viewer: Viewer) -> impl IntoView {
     }
 }
 
-/// The first role, and how many there are beside it.
+/// Formats the viewer's first role and the number of other roles.
 fn role_of(viewer: &Viewer) -> String {
     let w = &words().shell;
     match viewer.bindings.as_slice() {
@@ -106,7 +105,7 @@ fn role_of(viewer: &Viewer) -> String {
     }
 }
 
-/// A number beside a page's name: as the server rendered it, and where the stream has it.
+/// A count next to a link: its server-rendered value, and a function that reads it from a streamed update.
 #[derive(Clone, Copy)]
 struct Count {
     rendered: Option<u32>,
@@ -118,15 +117,15 @@ fn Page(
     href: String,
     icon: IconName,
     name: &'static str,
-    /// After `g`.
+    /// The shortcut key, pressed after `g`.
     key: &'static str,
-    /// Pages that stand below this one.
+    /// The path prefix under which this link is marked as current.
     below: &'static str,
     #[prop(optional)] count: Option<Count>,
 ) -> impl IntoView {
     let path = here();
     let own = routes::below_base(&href).to_owned();
-    // A reader who leaves while the page is drawn takes its signals along.
+    // The signal is disposed if the client disconnects during rendering.
     let current = move || path.try_with(|p| *p == own || p.starts_with(below)).unwrap_or_default().then_some("page");
     let live = use_live();
     let now = move |Count { rendered, of }| live.viewer().map_or(rendered, |viewer| of(&viewer));

@@ -1,4 +1,4 @@
-//! The choice of colours. It needs scripts, so the style hides it where there are none.
+//! The theme switch. It needs scripts, so the stylesheet hides it without them.
 
 use leptos::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::{
     state::{Theme, choose, use_theme},
 };
 
-/// System, light, dark.
+/// Buttons for the system, light and dark themes.
 #[component]
 pub fn ThemeSwitch() -> impl IntoView {
     let w = &words().shell;
@@ -17,7 +17,7 @@ pub fn ThemeSwitch() -> impl IntoView {
         Theme::Light => w.theme_light,
         Theme::Dark => w.theme_dark,
     };
-    // A reader who leaves while the page is drawn takes its signals along.
+    // The signal is disposed if the client disconnects during rendering.
     let is_chosen = move |theme| chosen.try_get() == Some(theme);
     let buttons = Theme::ALL.map(|theme| {
         view! {

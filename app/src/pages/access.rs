@@ -1,4 +1,4 @@
-//! People and what they may do. The rule book stands below, because nothing else grants anything.
+//! The page of users and their permissions. It ends with the role matrix, because roles are the only source of permissions.
 
 mod add;
 mod fresh;
@@ -22,7 +22,6 @@ use crate::{
     ui::{Empty, Icon, IconName, Loaded, Pager, ReturnedProblem},
 };
 
-/// The page.
 #[component]
 pub fn Access() -> impl IntoView {
     let w = &words().access;

@@ -1,4 +1,4 @@
-//! The rules of alerts as they are applied in a part of the fleet, with an ensemble's numbers beside them.
+//! The alert rules in effect for a scope, with the current values if the scope is an ensemble.
 
 mod thresholds;
 
@@ -19,7 +19,6 @@ use crate::{
     ui::{Badge, Dash, Loaded, ReturnedProblem, Shape, drawn},
 };
 
-/// The page.
 #[component]
 pub fn AlertRules() -> impl IntoView {
     let w = &words().alerts;
@@ -56,7 +55,7 @@ fn Body(page: RulesPage, typed: ThresholdForm) -> impl IntoView {
     }
 }
 
-/// With a scope, its condition leads to the form that changes it.
+/// Renders a rule. With a scope, its condition links to the form that changes it.
 fn row(RuleRow { rule, in_force, value, lacks_source, firing }: RuleRow, has_values: bool, scope: Option<&str>) -> impl IntoView + use<> {
     let (w, said) = (&words().alerts, words().alert_condition(rule, in_force));
     let condition = match scope {

@@ -1,4 +1,4 @@
-//! What fires now, who was told and who took it on; what is muted; and what has ended.
+//! The alerts page: firing alerts with their notifications and acknowledgements, mutes, and resolved alerts.
 
 mod frame;
 mod mutes;
@@ -24,7 +24,6 @@ use crate::{
 
 const LOOK: Duration = Duration::from_secs(5);
 
-/// The page.
 #[component]
 pub fn Alerts() -> impl IntoView {
     let w = &words().alerts;

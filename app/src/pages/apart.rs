@@ -1,5 +1,6 @@
-//! Pages whose program a browser gets only when it opens them: who looks at the fleet need not load what publishes a package. The names of the parts
-//! are those of their files (`pkg/split_*.wasm`); what two parts need comes as a file of its own.
+//! Lazily loaded pages. The browser downloads a page's code when it first opens it, so the fleet page loads without the others.
+//!
+//! Each chunk gives its name to a file, `pkg/split_*.wasm`. Code that two chunks share goes into a separate file.
 
 use futures::future::join;
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
@@ -65,7 +66,7 @@ apart! {
 }
 
 impl Page {
-    /// Loads the page's code and its words.
+    /// Loads the page's code and messages.
     async fn load(self) -> Option<Draw> {
         let (program, has_words) = join(self.program(), async { self == Self::Fleet || load_for_pages().await }).await;
         program.ok().filter(|_| has_words)

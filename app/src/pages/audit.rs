@@ -1,4 +1,5 @@
-//! The audit: who did what to what, when, from where, with what result, refusals and failures included. All of it is addresses.
+//! The audit log: actor, action, target, time, origin and result of every event, including refusals and failures. All of the page's state
+//! is in its URL.
 
 mod days;
 mod filters;
@@ -18,7 +19,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, Note, Shape},
 };
 
-/// The page.
 #[component]
 pub fn Audit() -> impl IntoView {
     let w = &words().audit;
@@ -37,7 +37,7 @@ pub fn Audit() -> impl IntoView {
 #[component]
 fn Body(page: AuditPage, query: AuditQuery) -> impl IntoView {
     let w = &words().audit;
-    // Whoever goes on from here does not have it checked again.
+    // Links from this page must not verify the chain again.
     let query = AuditQuery { check: String::new(), ..query };
     let chain = page.chain.clone().map(|found| view! { <Checked found/> });
     let (can_check, now) = (page.can_check, page.now);
@@ -61,7 +61,7 @@ fn Body(page: AuditPage, query: AuditQuery) -> impl IntoView {
     }
 }
 
-/// What checking the chain found.
+/// The result of verifying the hash chain.
 #[component]
 fn Checked(found: Chain) -> impl IntoView {
     let shape = match found {

@@ -1,4 +1,4 @@
-//! An ensemble's backups and their restores. While one of them runs, the page follows it.
+//! An ensemble's backups and restores. The page polls while one is running.
 
 mod lists;
 mod restore;
@@ -23,7 +23,6 @@ use crate::{
 
 const LOOK: Duration = Duration::from_secs(1);
 
-/// The page.
 #[component]
 pub fn Backups() -> impl IntoView {
     let w = &words().backups;

@@ -1,4 +1,4 @@
-//! Who is connected to an ensemble: by pod, with connections, requests, and the znodes that would go with them.
+//! An ensemble's clients by pod, with their connections, requests and ephemeral znodes.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,6 @@ use crate::{
     ui::{Dash, Empty, IconName, Loaded, Note, Shape},
 };
 
-/// The page.
 #[component]
 pub fn Clients() -> impl IntoView {
     let w = &words().clients;
@@ -78,7 +77,7 @@ fn row(name: &EnsembleName, sessions: Vec<ClientSession>, most: Option<u32>) -> 
         Some(pod) => (format!("{}/{}", pod.namespace, pod.name), pod.workload.clone()),
         None => (first.host().to_owned(), None),
     };
-    // A server counts the connections to itself.
+    // Each server applies the connection limit to its own connections.
     let most_at_one =
         sessions.iter().map(|own| sessions.iter().filter(|other| other.member == own.member).count()).max().unwrap_or_default();
     let waiting: u64 = sessions.iter().map(|session| session.outstanding).sum();

@@ -1,4 +1,5 @@
-//! The company's sign-in: whether it works, what its groups give here, and what it says of people. A rule can be looked at before it counts.
+//! The OIDC page: the provider's status, the roles that its groups grant, and its claims about users. A rule can be previewed before it is
+//! enforced.
 
 mod people;
 mod rules;
@@ -16,7 +17,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, Note, ReturnedProblem, Shape},
 };
 
-/// The page.
 #[component]
 pub fn Company() -> impl IntoView {
     let w = &words().access;

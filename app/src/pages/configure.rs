@@ -1,5 +1,5 @@
-//! A change of settings: the form with the values as they stand, then the review of every changed line. The whole form is in the address; it
-//! holds no secret.
+//! The page that changes settings: a form with the current values, then a review of every changed line. The whole form is in the URL, and
+//! contains no secrets.
 
 mod fields;
 
@@ -21,7 +21,6 @@ use crate::{
     ui::{Loaded, Panel, ReturnedProblem},
 };
 
-/// The page.
 #[component]
 pub fn Configure() -> impl IntoView {
     let (name, typed, returned) = (use_ensemble_name(), use_query::<Vec<(String, String)>>(), use_returned());

@@ -1,4 +1,5 @@
-//! A new ensemble: the form with its facts beside, then the review of every object. The whole form is in the address; it holds no secret.
+//! The page that creates an ensemble: a form with a summary next to it, then a review of every object. The whole form is in the URL, and
+//! contains no secrets.
 
 mod drivers;
 mod facts;
@@ -26,7 +27,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, ReturnedProblem},
 };
 
-/// The page.
 #[component]
 pub fn Create() -> impl IntoView {
     let w = &words().create;
@@ -76,7 +76,7 @@ fn Filling(page: CreatePage, returned: Returned) -> impl IntoView {
             <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>
                 <input type="hidden" name="review" value="yes"/>
                 <input type="hidden" name="kept" value=page.form.kept.clone()/>
-                // Enter in a field presses a form's first button: the review, not a preset.
+                // Enter in a field activates the form's first button, which must be the review and not a preset.
                 <button class="vh" tabindex="-1" aria-hidden="true">{w.review}</button>
                 <div class="stack gap">
                     <Drivers page=page.clone()/>

@@ -1,4 +1,4 @@
-//! Credentials for ensembles whose ACLs ask who a client is: which there are, and the form that adds one. A password is never shown again.
+//! Credentials for ensembles whose ACLs require authentication, and the form that adds one. A stored password is never shown.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::access::{Credential, CredentialForm, CredentialRow, CredentialsPage, Scheme, Verb};
@@ -13,7 +13,6 @@ use crate::{
     ui::{Choice, Empty, Field, IconName, Loaded, Note, ReturnedProblem, Shape},
 };
 
-/// The page.
 #[component]
 pub fn Credentials() -> impl IntoView {
     let w = &words().access;
@@ -104,7 +103,7 @@ fn Row(row: CredentialRow) -> impl IntoView {
     }
 }
 
-/// The form. What was refused comes back, without its password.
+/// The form that adds a credential. Rejected input comes back in the URL, without the password.
 #[component]
 fn New(scopes: Vec<String>) -> impl IntoView {
     let w = &words().access;

@@ -1,5 +1,5 @@
-//! The plan of a deletion, with the choice of what becomes of the data. Nothing is written here; the form asks for it, and wants the
-//! ensemble's name typed.
+//! The plan for deleting an ensemble, with or without its data. Nothing changes until the user types the ensemble's name and submits the
+//! form.
 
 use leptos::prelude::*;
 use menagerie_model::plan::{Intent, Plan};
@@ -14,11 +14,10 @@ use crate::{
     ui::{Loaded, Panel, drawn},
 };
 
-/// What the address asks for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Wanted {
-    /// `delete` takes the data, too; anything else keeps it.
+    /// `delete` also deletes the volumes. Any other value keeps them.
     volumes: String,
 }
 
@@ -28,7 +27,6 @@ impl Wanted {
     }
 }
 
-/// The page.
 #[component]
 pub fn Delete() -> impl IntoView {
     let name = use_ensemble_name();
@@ -62,7 +60,7 @@ fn Planned(volumes: bool) -> impl IntoView {
     view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
 }
 
-/// What becomes of the data: two plans, one beside the other.
+/// Links to the two plans: one keeps the volumes, the other deletes them.
 #[component]
 fn Fate(plan: Plan) -> impl IntoView {
     let w = &words().delete;

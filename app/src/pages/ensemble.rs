@@ -1,4 +1,4 @@
-//! One ensemble: the verdict first, then its evidence. It follows the ensemble by itself.
+//! The ensemble page: the verdict first, then its evidence. It updates live.
 
 mod about;
 mod actions;
@@ -29,10 +29,9 @@ use crate::{
     ui::{Loaded, Note, Shape},
 };
 
-/// What the parts of this page show: as last seen, or as unknown once the stream is lost.
+/// The state that this page's components show: the latest update, marked as unknown while the stream is lost.
 type Shown = Signal<EnsemblePage>;
 
-/// The page.
 #[component]
 pub fn Ensemble() -> impl IntoView {
     let name = use_ensemble_name();

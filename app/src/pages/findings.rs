@@ -1,4 +1,5 @@
-//! What is wrong over the whole fleet: each kind once, with how many ensembles have it and what helps. What has to stay so is accepted until a day.
+//! The whole fleet's findings, grouped by kind, with the number of affected ensembles and advice. A finding that must stay can be accepted
+//! until a given date.
 
 mod accept;
 mod accepted;
@@ -19,7 +20,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, Mark, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Findings() -> impl IntoView {
     let w = &words().finding;

@@ -1,4 +1,4 @@
-//! The fleet: every ensemble, the worst first. What is shown follows the ensembles by itself, but never moves.
+//! The fleet page: every ensemble, least healthy first. Rows update live but keep their positions.
 
 mod alarm;
 mod empty;
@@ -33,10 +33,9 @@ use crate::{
     ui::{Kept, Loaded, drawn, kept},
 };
 
-/// Pages as the server drew them last: under load many ask for what was just made for somebody else.
+/// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.
 static DRAWN: Kept<(FleetQuery, Language), Shared<FleetPage>> = Kept::new();
 
-/// The page.
 #[component]
 pub fn Fleet() -> impl IntoView {
     let query = use_query::<FleetQuery>();
@@ -60,7 +59,7 @@ fn made_at(page: &Shared<FleetPage>) -> Option<Timestamp> {
 fn Body(
     page: Shared<FleetPage>,
     query: FleetQuery,
-    /// Asks for the rows anew, in their order of now.
+    /// Reloads the rows in their current order.
     again: Callback<()>,
 ) -> impl IntoView {
     let w = &words().fleet;

@@ -1,4 +1,4 @@
-//! The sign-in page: a plain form. What was wrong comes back in the address; the password never does.
+//! The sign-in page, a plain form. An error comes back in the URL, but the password never does.
 
 use leptos::prelude::*;
 use menagerie_routes as routes;
@@ -12,7 +12,6 @@ use crate::{
     ui::ReturnedProblem,
 };
 
-/// Sign in.
 #[component]
 pub fn Login() -> impl IntoView {
     let w = &words().login;
@@ -31,7 +30,7 @@ pub fn Login() -> impl IntoView {
                 {move || view! { <ReturnedProblem returned=returned.get()/> }}
                 {move || left(&returned.get())}
                 {has_company.then(|| company().map(|name| view! {
-                    // The server leads elsewhere from there, which no page of ours does.
+                    // The server redirects this URL to the identity provider, so the router must not handle it.
                     <a class="btn primary" rel="external" href=move || routes::login_company(&returned.with(|r| r.next.clone())).to_string()>{(w.company)(&name)}</a>
                     <span class="or">{w.or}</span>
                 }))}
@@ -55,7 +54,7 @@ pub fn Login() -> impl IntoView {
     }
 }
 
-/// Whoever came from the company's sign-in is still signed in there, and with them the next person at this browser.
+/// Offers to sign out of the identity provider too. Its session outlives Menagerie's, so the browser's next user could sign in with it.
 fn left(returned: &Returned) -> Option<impl IntoView + use<>> {
     let (w, name) = (&words().login, company().filter(|_| !returned.left.is_empty())?);
     let leave = routes::leave_company().to_string();

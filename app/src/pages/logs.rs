@@ -1,4 +1,4 @@
-//! The logs of an ensemble's members, newest first. However long they are, the browser holds one page of them.
+//! The logs of an ensemble's members, newest first. The browser holds only one page of entries, however long the logs are.
 
 mod filters;
 
@@ -21,10 +21,9 @@ use crate::{
 };
 
 const LOOK: Duration = Duration::from_secs(2);
-/// By so many milliseconds the clock of a node may be behind.
+/// How far a node's clock may be behind without polling missing its entries.
 const OVERLAP_MS: i64 = 60_000;
 
-/// The page.
 #[component]
 pub fn Logs() -> impl IntoView {
     let w = &words().logs;
@@ -66,7 +65,7 @@ fn Body(page: LogPage, query: LogQuery) -> impl IntoView {
     }
 }
 
-/// Adds new entries while it is pressed. Without scripts it is not there.
+/// A toggle that polls for new entries while it is on. It is hidden without scripts.
 #[component]
 fn Follow(page: RwSignal<LogPage>, query: LogQuery) -> impl IntoView {
     let w = &words().logs;

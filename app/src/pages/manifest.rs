@@ -1,4 +1,4 @@
-//! One of an ensemble's objects, whole, with the way to the others. Reading only: what is changed is changed through a plan.
+//! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
 
 use leptos::prelude::*;
 use menagerie_model::kubernetes::manifest::{Manifest as Shown, ManifestQuery, ObjectRef};
@@ -12,7 +12,6 @@ use crate::{
     ui::{Loaded, Panel},
 };
 
-/// The page.
 #[component]
 pub fn Manifest() -> impl IntoView {
     let (name, query) = (use_ensemble_name(), use_query::<ManifestQuery>());

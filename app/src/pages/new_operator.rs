@@ -1,4 +1,4 @@
-//! A new operator: the form, then the review of what would be written. The whole form is in the address; it holds no secret.
+//! The page that creates an operator: a form, then a review of the planned writes. The whole form is in the URL, and contains no secrets.
 
 mod form;
 
@@ -20,7 +20,6 @@ use crate::{
     ui::{Loaded, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn NewOperator() -> impl IntoView {
     let w = &words().operator;
@@ -89,7 +88,7 @@ fn Review(form: OperatorForm, plan: OperatorPlan) -> impl IntoView {
     view! { <Planned plan>{facts}{ask}</Planned> }
 }
 
-/// What was typed, as it comes out.
+/// The settings that result from the form.
 #[component]
 fn Facts(form: OperatorForm) -> impl IntoView {
     let w = words();
@@ -105,7 +104,7 @@ fn Facts(form: OperatorForm) -> impl IntoView {
     }
 }
 
-/// What the confirming form carries: everything that was typed.
+/// Returns all entered values, for the confirmation form to submit.
 fn fields(form: OperatorForm) -> [(&'static str, String); 7] {
     [
         ("namespace", form.namespace),

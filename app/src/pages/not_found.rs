@@ -1,4 +1,4 @@
-//! No such page, and the way back.
+//! The 404 page.
 
 use leptos::prelude::*;
 use menagerie_model::fleet::FleetQuery;
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::{i18n::words, layout::Brand, parts::PageTitle};
 
-/// Says so, whoever asks.
+/// The message and a link to the fleet. It needs no sign-in.
 #[component]
 pub fn NotFound() -> impl IntoView {
     let w = &words().shell;

@@ -1,4 +1,4 @@
-//! A change of an object that belongs to no ensemble which is shown, or of one that is shown and is none, before it is made.
+//! The confirmation page for removing leftover volumes, hiding a workload that isn't ZooKeeper, or showing a hidden one.
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
@@ -16,7 +16,6 @@ use crate::{
     ui::{Loaded, Panel, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Object() -> impl IntoView {
     let params = use_params_map();

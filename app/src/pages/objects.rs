@@ -1,4 +1,4 @@
-//! What is there of ZooKeeper beside the ensembles that are shown: volumes that ensembles left, and StatefulSets that are hidden.
+//! ZooKeeper objects that the fleet doesn't list: leftover volumes and hidden StatefulSets.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -20,7 +20,6 @@ use crate::{
     ui::{Ago, Loaded, Panel},
 };
 
-/// The page.
 #[component]
 pub fn Objects() -> impl IntoView {
     let w = &words().objects;

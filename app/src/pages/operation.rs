@@ -1,5 +1,5 @@
-//! One operation: what it waits for, its steps with their evidence, who asked and why. It follows the operation by itself; without scripts the
-//! page reloads while the operation is open.
+//! The operation page: what it is waiting for, its steps with their evidence, and who requested it and why. It updates live or, without
+//! scripts, reloads while the operation is open.
 
 mod facts;
 mod header;
@@ -19,13 +19,12 @@ use crate::{
     ui::{Loaded, ReturnedProblem},
 };
 
-/// What the parts of this page show.
+/// The state that this page's components show.
 type Shown = Signal<OperationPage>;
 
-/// Reloads the page every five seconds, only where there are no scripts.
+/// Reloads the page every five seconds. Used only inside `<noscript>`.
 const RELOAD: &str = r#"<meta http-equiv="refresh" content="5">"#;
 
-/// The page.
 #[component]
 pub fn Operation() -> impl IntoView {
     let id = use_operation_id();

@@ -1,4 +1,4 @@
-//! Operations, newest first, filtered by the address. Open ones progress by themselves; no row moves while someone looks.
+//! The list of operations, newest first, filtered by the URL. Open operations update live, but rows keep their positions.
 
 mod row;
 mod shown;
@@ -23,7 +23,6 @@ use crate::{
     ui::{Empty, IconName, Loaded},
 };
 
-/// The page.
 #[component]
 pub fn Operations() -> impl IntoView {
     let w = &words().operation;

@@ -1,4 +1,4 @@
-//! A change of an operator before it is done: what it means, what will be written, what it would lose on the way, and the form that asks for it.
+//! The confirmation page for a change to an operator: its effect, the planned writes, and the fields that would be lost.
 
 mod planned;
 
@@ -16,7 +16,6 @@ use crate::{
     ui::{Loaded, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Operator() -> impl IntoView {
     let params = use_params_map();

@@ -1,4 +1,4 @@
-//! A change of a package before it is done: what it means, what will be written, what stands in the way, and the form that asks for it.
+//! The confirmation page for a change to a package: its effect, the planned writes, and anything that blocks it.
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
@@ -13,7 +13,6 @@ use crate::{
     ui::{Loaded, Note, Panel, ReturnedProblem, Shape, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Package() -> impl IntoView {
     let params = use_params_map();

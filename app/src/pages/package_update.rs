@@ -1,4 +1,4 @@
-//! The package of an ensemble: what it has, what is enabled, and the form that gives it that, or takes back what hangs.
+//! An ensemble's current package and the enabled one, with a form that updates it or reverts a stuck update.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::package::PackageUpdate as Update;
@@ -12,7 +12,6 @@ use crate::{
     ui::{Loaded, Note, Panel, ReturnedProblem, Shape, drawn},
 };
 
-/// The page.
 #[component]
 pub fn PackageUpdate() -> impl IntoView {
     let name = use_ensemble_name();

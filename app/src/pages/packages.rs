@@ -1,4 +1,4 @@
-//! Packages of OpenSaola, one table a cluster, with what can be done about each.
+//! OpenSaola's packages and their actions, in one table per cluster.
 
 mod actions;
 mod cluster;
@@ -18,7 +18,7 @@ use crate::{
     ui::{Empty, IconName, Loaded, Note, ReturnedProblem, Shape, drawn},
 };
 
-/// What the address says was just done.
+/// The outcome of the last action, passed in the URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Told {
@@ -28,7 +28,6 @@ struct Told {
     operator: String,
 }
 
-/// The page.
 #[component]
 pub fn Packages() -> impl IntoView {
     let w = &words().package;

@@ -1,4 +1,5 @@
-//! Publishing a package: a file is checked first, and what was checked is what is sent. Plain forms, so that it works without scripts.
+//! The page that publishes a package. The upload is validated first, and exactly what was validated is published. It uses plain forms, so
+//! it works without scripts.
 
 mod found;
 
@@ -19,7 +20,6 @@ use crate::{
     ui::{Loaded, Panel, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Publish() -> impl IntoView {
     let w = &words().publish;
@@ -74,7 +74,7 @@ fn Upload(page: PublishPage) -> impl IntoView {
     }
 }
 
-/// What was checked goes on as text, with the package that it was seen to replace.
+/// The form that publishes. It submits the validated archive as text, with the name of the package that the review said it would replace.
 #[component]
 fn Ask(cluster: String, reviewed: Reviewed) -> impl IntoView {
     let w = &words().publish;

@@ -1,4 +1,4 @@
-//! Who is told of alerts, and what became of each message.
+//! Alert receivers, and the result of each delivery.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -19,7 +19,6 @@ use crate::{
     ui::{Badge, Loaded, Moment, Panel, ReturnedProblem, Shape, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Receivers() -> impl IntoView {
     let (w, returned) = (&words().alerts, use_returned());

@@ -1,4 +1,4 @@
-//! The plan of a repair after an upgrade that came to nothing. Nothing is written here; the form asks for it.
+//! The plan for repairing an ensemble after a failed upgrade. Nothing changes until the user submits the form.
 
 use leptos::prelude::*;
 use menagerie_model::action::ActionKind;
@@ -6,7 +6,6 @@ use menagerie_routes as routes;
 
 use crate::{parts::plan_page, server_fns};
 
-/// The page.
 #[component]
 pub fn Repair() -> impl IntoView {
     plan_page(ActionKind::Repair, routes::repair, false, server_fns::plan_repair)

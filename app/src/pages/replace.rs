@@ -1,5 +1,5 @@
-//! Replacing a lost member: first the choice of one, then its plan. Nothing is written here; the form asks for it, and wants the name of the member's pod
-//! typed, as its data is deleted.
+//! The page that replaces a lost member: the choice of member, then the plan. Its data will be deleted, so nothing changes until the user
+//! types its pod's name and submits the form.
 
 mod choice;
 
@@ -21,14 +21,12 @@ use crate::{
     ui::{Loaded, drawn},
 };
 
-/// What the address asks for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Wanted {
     member: String,
 }
 
-/// The page.
 #[component]
 pub fn Replace() -> impl IntoView {
     let name = use_ensemble_name();

@@ -1,4 +1,4 @@
-//! The plan of a restart, with the choice of who does it. Nothing is written here; the form asks for it.
+//! The plan for a restart, with a choice of method. Nothing changes until the user submits the form.
 
 mod ways;
 
@@ -16,15 +16,13 @@ use crate::{
     ui::{Loaded, drawn},
 };
 
-/// What the address asks for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Wanted {
-    /// Who restarts the members; nobody named is this panel.
+    /// The restart method. If it is empty, Menagerie restarts the members itself.
     by: String,
 }
 
-/// The page.
 #[component]
 pub fn Restart() -> impl IntoView {
     let name = use_ensemble_name();

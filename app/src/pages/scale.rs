@@ -1,4 +1,4 @@
-//! A change of size: first the choice of a size, then its plan. Nothing is written here; the form asks for it.
+//! The page that scales an ensemble: the choice of size, then the plan. Nothing changes until the user submits the form.
 
 mod choice;
 
@@ -16,14 +16,12 @@ use crate::{
     ui::{Loaded, drawn},
 };
 
-/// What the address asks for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 struct Wanted {
     to: String,
 }
 
-/// The page.
 #[component]
 pub fn Scale() -> impl IntoView {
     let name = use_ensemble_name();

@@ -1,4 +1,4 @@
-//! One search for everything: ensembles, pods, nodes, people, deeds and pages. With scripts it answers while someone types.
+//! The global search for ensembles, pods, nodes, users, actions and pages. With scripts, results update as the user types.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -24,7 +24,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, Panel, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Search() -> impl IntoView {
     let w = &words().search;
@@ -32,9 +31,9 @@ pub fn Search() -> impl IntoView {
     let typed = RwSignal::new(query.get_untracked().q);
     let found = server_fns::ask(move || typed.get(), server_fns::search);
     follow_panel();
-    // The address changes when somebody presses Enter, or goes back.
+    // The URL changes when the user presses Enter or goes back.
     Effect::new(move |_| typed.set(query.get().q));
-    // What only the browser knows comes after the page is alive.
+    // Only the browser knows the recent ensembles, so they are read after hydration.
     let last = RwSignal::new(Vec::new());
     Effect::new(move |_| last.set(recent()));
     let timeless = |_: &Vec<Found>| None;
@@ -75,7 +74,7 @@ fn row((href, name, about): (Address, String, String)) -> impl IntoView {
     view! { <li><a class="go" href=href.to_string()><strong>{name}</strong></a> <span class="soft">{about}</span></li> }
 }
 
-/// What was shown last, where nothing is typed yet.
+/// Recently viewed ensembles, shown while the search field is empty.
 #[component]
 fn Recent(last: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
     drawn(move || {
@@ -88,7 +87,7 @@ fn Recent(last: RwSignal<Vec<EnsembleName>>) -> impl IntoView {
     })
 }
 
-/// Ensembles that were shown last stand before others, but never before a deed that was asked for.
+/// Moves recently viewed ensembles to the front, unless the results include an action.
 fn recent_first(mut found: Vec<Found>, last: &[EnsembleName]) -> Vec<Found> {
     if !found.iter().any(|found| matches!(found, Found::Action { .. })) {
         found.sort_by_key(|found| !matches!(found, Found::Ensemble { name, .. } if last.contains(name)));
@@ -119,7 +118,7 @@ fn name(found: &Found) -> String {
     }
 }
 
-/// Pages whose title has what was typed.
+/// Returns the pages whose title contains the search term.
 fn pages(typed: &str) -> Vec<(Address, String, String)> {
     let (w, typed) = (words(), typed.trim().to_lowercase());
     let all = [

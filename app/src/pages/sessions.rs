@@ -1,4 +1,4 @@
-//! The own web sessions, and the own password.
+//! The user's own web sessions and password.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -16,7 +16,6 @@ use crate::{
     ui::{Loaded, Moment, ReturnedProblem},
 };
 
-/// The page.
 #[component]
 pub fn Sessions() -> impl IntoView {
     let w = &words().access;

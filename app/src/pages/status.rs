@@ -1,4 +1,4 @@
-//! Whether an ensemble is available, for those who only use it. The server alone draws it, for anybody who has its link.
+//! The public status page, which shows an ensemble's availability to anyone who has the link. It is rendered only on the server.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Instead, Mark, Shape},
 };
 
-/// The page. Its door has read the link, and has put what it leads to into the context.
+/// The status page. Its request handler resolves the link and puts the result into the context.
 #[component]
 pub fn Status() -> impl IntoView {
     let w = &words().status;

@@ -1,4 +1,4 @@
-//! The links to an ensemble's status page, and the form that makes one.
+//! The links to an ensemble's status page, and the form that creates one.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -17,7 +17,6 @@ use crate::{
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn StatusLinks() -> impl IntoView {
     let (w, name, returned) = (&words().status, use_ensemble_name(), use_returned());

@@ -1,4 +1,4 @@
-//! The plan of a stop. Nothing is written here; the form asks for it, and wants the ensemble's name typed.
+//! The plan for stopping an ensemble. Nothing changes until the user types the ensemble's name and submits the form.
 
 use leptos::prelude::*;
 use menagerie_model::action::ActionKind;
@@ -6,7 +6,6 @@ use menagerie_routes as routes;
 
 use crate::{parts::plan_page, server_fns};
 
-/// The page.
 #[component]
 pub fn Stop() -> impl IntoView {
     plan_page(ActionKind::Stop, routes::stop, true, server_fns::plan_stop)

@@ -1,4 +1,4 @@
-//! An ensemble's past: roles and numbers over time, what happened, and how it was at any time.
+//! An ensemble's history: roles and metrics over time, events, and its state at any chosen time.
 
 mod chart;
 mod controls;
@@ -28,17 +28,17 @@ use crate::{
 
 const LOOK: Duration = Duration::from_secs(15);
 
-/// What the parts of this page share.
+/// The state that this page's components share.
 #[derive(Clone, Copy)]
 struct Shown {
     page: StoredValue<TimelinePage>,
     range: StoredValue<String>,
-    /// The point under the pointer, in all charts at once.
+    /// The index of the point under the pointer, shared by all charts.
     cursor: RwSignal<Option<usize>>,
 }
 
 impl Shown {
-    /// This page at another time.
+    /// Returns this page's URL for another time.
     fn link(self, at: Option<Timestamp>) -> String {
         let query =
             TimelineQuery { range: self.range.get_value(), at: at.map(Timestamp::rfc3339).unwrap_or_default(), before: String::new() };
@@ -46,7 +46,6 @@ impl Shown {
     }
 }
 
-/// The page.
 #[component]
 pub fn Timeline() -> impl IntoView {
     let w = &words().timeline;

@@ -1,4 +1,4 @@
-//! API tokens: which there are, what they may, when they end; and the form that makes one.
+//! API tokens with their permissions and expiry, and the form that creates one.
 
 mod form;
 mod row;
@@ -16,7 +16,6 @@ use crate::{
     ui::{Empty, IconName, Loaded, ReturnedProblem},
 };
 
-/// The page.
 #[component]
 pub fn Tokens() -> impl IntoView {
     let w = &words().access;

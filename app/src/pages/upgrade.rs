@@ -1,4 +1,4 @@
-//! A change of ZooKeeper's version: first the choice of a version, then its plan. Nothing is written here; the form asks for it.
+//! The page that changes the ZooKeeper version: the choice of version, then the plan. Nothing changes until the user submits the form.
 
 mod choice;
 
@@ -16,14 +16,12 @@ use crate::{
     ui::{Loaded, drawn},
 };
 
-/// What the address asks for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 struct Wanted {
     version: String,
 }
 
-/// The page.
 #[component]
 pub fn Upgrade() -> impl IntoView {
     let name = use_ensemble_name();

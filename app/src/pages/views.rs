@@ -1,4 +1,4 @@
-//! Saved views of the fleet: those that there are, and the form that saves the one which somebody comes from.
+//! Saved fleet views, and a form that saves the filters in the URL as a new one.
 
 use leptos::prelude::*;
 use menagerie_model::{SavedView, Viewer, fleet::FleetQuery};
@@ -12,7 +12,6 @@ use crate::{
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Views() -> impl IntoView {
     let w = &words().fleet.views;
@@ -30,7 +29,7 @@ pub fn Views() -> impl IntoView {
     }
 }
 
-/// The form; a fleet without any filter is a click away in any case.
+/// The form. Renders nothing without filters, because the unfiltered fleet is always one click away.
 #[component]
 fn Save(query: FleetQuery) -> impl IntoView {
     let w = &words().fleet.views;

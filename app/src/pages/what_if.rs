@@ -1,4 +1,4 @@
-//! Which ensembles would lose margin, quorum or data with a node, a zone or some pods.
+//! The what-if page: which ensembles would lose fault tolerance, quorum or data if a node, a zone or some pods failed.
 
 use leptos::prelude::*;
 use menagerie_model::fleet::what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery};
@@ -12,7 +12,6 @@ use crate::{
     ui::{Badge, Field, Loaded, Note, Panel, Shape},
 };
 
-/// The page.
 #[component]
 pub fn WhatIf() -> impl IntoView {
     let (w, query) = (&words().what_if, use_query::<WhatIfQuery>());

@@ -1,4 +1,4 @@
-//! Why may I not? The roles of whoever asks, those that would give it, and who can bind one.
+//! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
 use menagerie_model::access::{Bearing, Why as Answer, WhyQuery};
@@ -11,7 +11,6 @@ use crate::{
     ui::{Loaded, Mark, Panel, Shape},
 };
 
-/// The page.
 #[component]
 pub fn Why() -> impl IntoView {
     let w = &words().access.why;

@@ -1,5 +1,5 @@
-//! A change of a znode before it is made: a form with what there is, what the change takes with it, and what somebody else wrote meanwhile. A refusal shows the same
-//! page with everything that was typed.
+//! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
+//! page with the input preserved.
 
 mod below;
 mod conflict;
@@ -28,7 +28,6 @@ use crate::{
     ui::{Loaded, Note, Shape},
 };
 
-/// The page.
 #[component]
 pub fn ZnodeChange() -> impl IntoView {
     let (name, form, params) = (use_ensemble_name(), use_query::<ZnodeForm>(), use_params_map());
@@ -51,7 +50,7 @@ pub fn ZnodeChange() -> impl IntoView {
 
 type Answer = (ZnodeChangePage, Option<AppError>);
 
-/// What is wrong with a field of the form.
+/// The form's invalid field and its error, if any.
 pub type Wrong = Option<(Field, FieldFault)>;
 
 #[component]
@@ -61,7 +60,7 @@ fn Body(page: ZnodeChangePage, problem: Option<AppError>) -> impl IntoView {
         Some(AppError::Invalid { field, fault }) => Some((*field, fault.clone())),
         _ => None,
     };
-    // A conflict is told with both changes beside it.
+    // A conflict has its own panel, which shows both changes.
     let refused = problem.filter(|_| page.conflict.is_none()).map(|problem| {
         let said = (words().problem.of)(&problem);
         view! { <Note shape=Shape::Down what=said.what so=said.so/> }

@@ -1,4 +1,4 @@
-//! Two trees beside each other, and the way to carry what differs from here to there.
+//! The comparison of two subtrees, with a form that copies differing znodes from the first to the second.
 
 use leptos::prelude::*;
 use menagerie_model::znode::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Empty, Field, IconName, Loaded, Note, ReturnedProblem, Shape, drawn},
 };
 
-/// The page.
 #[component]
 pub fn ZnodeCompare() -> impl IntoView {
     let w = &words().znode_compare;

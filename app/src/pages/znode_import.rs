@@ -1,4 +1,5 @@
-//! Znodes from an exported file: what is missing, the same and different is counted first. Plain forms, so that it works without scripts.
+//! The import of znodes from an exported file. A preview first counts the missing, identical and differing znodes. It uses plain forms, so
+//! it works without scripts.
 
 use leptos::prelude::*;
 use menagerie_model::znode::import::{ImportFound, ImportPage};
@@ -12,7 +13,6 @@ use crate::{
     ui::{Field, Loaded, Panel, ReturnedProblem, drawn, textarea_text},
 };
 
-/// The page.
 #[component]
 pub fn ZnodeImport() -> impl IntoView {
     let (name, returned) = (use_ensemble_name(), use_returned());

@@ -1,4 +1,5 @@
-//! A search below a znode. It goes on piece by piece as long as the page is open, and a click ends it; without scripts the next piece is a link.
+//! The search of a subtree. It fetches batch after batch while the page is open, until the user stops it. Without scripts, a link leads to
+//! the next batch.
 
 mod hits;
 
@@ -18,10 +19,9 @@ use crate::{
     ui::{Loaded, drawn},
 };
 
-/// More hits than anybody reads: then it waits until it is asked to go on.
+/// At this many hits, the search pauses until the user continues it.
 const ENOUGH: usize = 500;
 
-/// The page.
 #[component]
 pub fn ZnodeSearch() -> impl IntoView {
     let w = &words().znode_search;
@@ -56,7 +56,7 @@ fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
     if query.text.trim().is_empty() {
         return view! { <p class="soft">{(w.price)(page.all)}</p> }.into_any();
     }
-    // Without scripts nothing goes on by itself, and the link below is the way on.
+    // Start as stopped: without scripts, only the link below continues the search.
     let (found, runs) = (RwSignal::new(page), RwSignal::new(false));
     let next = {
         let query = query.clone();
@@ -65,9 +65,9 @@ fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
     let ask = StoredValue::new(next.clone());
     Effect::new(move |was: Option<bool>| {
         let enough = found.with(|page| page.next.is_none() || page.hits.len() >= ENOUGH);
-        // It begins by itself once, and goes on while nobody stops it.
+        // Start automatically on the first run, then continue until stopped.
         let on = if was.is_none() { !enough } else { runs.get() };
-        // It hears of itself here: said again without a change it would never rest.
+        // This effect tracks `is_running`, so setting it to the same value would loop forever.
         if runs.get_untracked() != (on && !enough) {
             runs.set(on && !enough);
         }
@@ -95,7 +95,7 @@ fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
             .then(|| all.map(|all| view! { <progress max=all.to_string() value=read.to_string() aria-label=w.searched></progress> }));
         let go_on = (!runs.get()).then(&next).flatten().map(|query| {
             let href = found.with(|page| routes::find_znodes(&page.ensemble, &query).to_string());
-            // What was found here fills the page: then the way on is another page.
+            // Continue in place, unless this page is full. Then follow the link to a new page.
             let go_on = move |event: leptos::ev::MouseEvent| {
                 if found.with_untracked(|page| page.hits.len() < ENOUGH) {
                     event.prevent_default();

@@ -1,4 +1,5 @@
-//! How much the branches below a znode hold: as a treemap and as a table, with what grew and what is near the packet limit.
+//! The sizes of the subtrees under a znode, as a treemap and a table, with their growth and warnings about child lists near the packet
+//! limit.
 
 mod map;
 mod table;
@@ -28,7 +29,7 @@ use crate::{
     ui::{Icon, IconName, Loaded, Note, Shape, drawn},
 };
 
-/// The page. Another measure is drawn from the same measurement.
+/// The usage page. Switching the measure reuses the same scan.
 #[component]
 pub fn ZnodeUsage() -> impl IntoView {
     let (name, query) = (use_ensemble_name(), use_query::<UsageQuery>());
@@ -80,7 +81,7 @@ fn address(name: &EnsembleName, path: &ZnodePath, by: Measure) -> String {
     routes::znode_usage(name, &UsageQuery { path: path.to_string(), by: by.key().into() }).to_string()
 }
 
-/// A branch leads to its own branches, a leaf to its data.
+/// Links a branch to its own usage page, and a leaf to its data.
 fn way_into(name: &EnsembleName, branch: &Branch, by: Measure) -> String {
     if branch.children > 0 { address(name, &branch.path, by) } else { routes::znode(name, branch.path.as_str()).to_string() }
 }
@@ -93,7 +94,7 @@ fn size(by: Measure, branch: &Branch) -> String {
     format!("{}{}", if branch.is_estimate && by != Measure::Children { "≈ " } else { "" }, amount(by, by.of(branch)))
 }
 
-/// How a branch has changed, and whether it grew; nothing where that is not known.
+/// Formats a branch's change since the earlier scan, and returns whether it grew. Returns `None` if its earlier size is unknown.
 fn change(page: &UsagePage, by: Measure, branch: &Branch) -> Option<(String, bool)> {
     let earlier = page.earlier.as_ref()?.branch(&branch.path)?;
     Some(match (by.of(&earlier), by.of(branch)) {

@@ -1,4 +1,4 @@
-//! The znodes of an ensemble: the tree opened along the path, and the selected znode with its data, stat and ACL, what can be done to it, and what was.
+//! The znode browser: the tree expanded along the path, and the selected znode's data, stat, ACL, actions and past changes.
 
 mod acl;
 mod bar;
@@ -31,7 +31,6 @@ use crate::{
     ui::{Loaded, ReturnedProblem, drawn},
 };
 
-/// The page.
 #[component]
 pub fn Znodes() -> impl IntoView {
     let w = &words().znodes;

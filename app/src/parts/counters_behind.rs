@@ -10,7 +10,7 @@ use crate::{
 
 const NAMED: usize = 20;
 
-/// Names the first parents out of `count`. Shows nothing if there are none.
+/// Renders a warning that lists the first few of `count` parents. Returns `None` if `count` is zero.
 pub fn counters_behind(parents: &[ZnodePath], count: u64) -> Option<AnyView> {
     let named: Vec<String> = parents.iter().take(NAMED).map(|parent| visible(parent.as_str())).collect();
     let [what, so] = (words().znode_change.counters_behind)(&named.join(", "), count.saturating_sub(named.len() as u64));

@@ -1,11 +1,11 @@
-//! Znodes that are not the same in two places, with a box for each that can be carried over.
+//! A table of the znodes that differ between two trees, with a checkbox for each one that can be copied.
 
 use leptos::prelude::*;
 use menagerie_model::znode::{compare::Difference, visible};
 
 use crate::i18n::words;
 
-/// The table, within a form.
+/// The table. It must be inside a form.
 #[component]
 pub fn Differences(rows: Vec<Difference>, #[prop(into)] here: String, #[prop(into)] there: String, can_carry: bool) -> impl IntoView {
     let w = &words().znode_compare;
@@ -20,7 +20,7 @@ pub fn Differences(rows: Vec<Difference>, #[prop(into)] here: String, #[prop(int
     }
 }
 
-/// What is missing here cannot be carried there.
+/// Renders a row. A znode that is missing from the source can't be copied, so it has no checkbox.
 fn differing(row: Difference, can_carry: bool) -> impl IntoView {
     let w = &words().znode_compare;
     let size = |bytes: Option<u64>| bytes.map_or_else(|| w.missing.to_owned(), |bytes| (words().znodes.bytes)(bytes));

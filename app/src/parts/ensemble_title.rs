@@ -1,17 +1,17 @@
-//! An ensemble's name as a title, the namespace quiet and the name strong, and the heading of a page about it.
+//! An ensemble's name as a title, and the heading of its subpages.
 
 use leptos::prelude::*;
 use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
 
-/// The name; a link where it leads to the ensemble's page.
+/// `namespace/name` with the namespace dimmed. With `link`, it links to the ensemble's page.
 #[component]
 pub fn EnsembleTitle(name: EnsembleName, #[prop(optional)] link: bool) -> impl IntoView {
     let text = view! { <span class="dim">{name.namespace.clone()} "/"</span>{name.name.clone()} };
     if link { view! { <a href=routes::ensemble(&name).to_string()>{text}</a> }.into_any() } else { text.into_any() }
 }
 
-/// What a page is about, and which ensemble.
+/// A page's title, followed by a link to its ensemble.
 #[component]
 pub fn EnsembleHeading<T: IntoView + 'static>(title: T, name: Memo<EnsembleName>) -> impl IntoView {
     view! {

@@ -1,10 +1,10 @@
-//! The mark of a finding, the same on every page.
+//! A finding's status icon, which is the same on every page.
 
 use menagerie_model::{Health, ensemble::finding::Finding};
 
 use crate::ui::Shape;
 
-/// A finding is never drawn as healthy.
+/// Returns the shape for a finding. It is never the healthy one.
 pub fn finding_shape(finding: &Finding) -> Shape {
     match (finding, finding.severity()) {
         (Finding::MemberDown { .. } | Finding::ImageGone { .. } | Finding::ObjectMissing { .. } | Finding::Faulty { .. }, _) => Shape::Down,

@@ -1,4 +1,4 @@
-//! What Kubernetes does not let the panel read in a cluster, and what is missing on the page for it.
+//! A warning about Kubernetes permissions that Menagerie lacks in a cluster, and the data that is missing as a result.
 
 use leptos::prelude::*;
 use menagerie_model::Permission;
@@ -8,7 +8,7 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// A notice; nothing where everything may be read.
+/// The warning. Renders nothing if no permission is missing.
 #[component]
 pub fn Forbidden(cluster: String, missing: Vec<Permission>) -> impl IntoView {
     let w = &words().shell;

@@ -1,4 +1,4 @@
-//! An entry of a log: its message, what it means, and all of it a click away.
+//! A log entry's message and explanation. It expands to the full text.
 
 use leptos::prelude::*;
 use menagerie_model::{

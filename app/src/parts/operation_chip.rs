@@ -1,4 +1,4 @@
-//! A running operation in a few words, leading to its page.
+//! A short summary of an open operation that links to its page.
 
 use leptos::prelude::*;
 use menagerie_model::operation::{OperationRow, OperationState};
@@ -9,7 +9,6 @@ use crate::{
     ui::{Mark, Shape},
 };
 
-/// The operation that holds an ensemble.
 #[component]
 pub fn OperationChip(operation: OperationRow) -> impl IntoView {
     let w = &words().fleet;

@@ -1,4 +1,4 @@
-//! Where an operation stands, as shape and word.
+//! An operation's state as an icon and a label.
 
 use leptos::prelude::*;
 use menagerie_model::operation::OperationState;
@@ -8,7 +8,6 @@ use crate::{
     ui::{Badge, Shape},
 };
 
-/// The shape of a state.
 impl From<OperationState> for Shape {
     fn from(state: OperationState) -> Self {
         match state {
@@ -22,7 +21,6 @@ impl From<OperationState> for Shape {
     }
 }
 
-/// The state.
 #[component]
 pub fn OperationBadge(state: OperationState) -> impl IntoView {
     view! { <Badge shape=Shape::from(state) word=(words().operation.state)(state)/> }

@@ -5,8 +5,10 @@ use leptos_meta::Title;
 
 use crate::i18n::words;
 
-/// The page's own name with the panel's. On the server it is taken while the page is made: the head is written later, on a thread that may have
-/// another request's language at hand, or none.
+/// The page's name followed by the product's.
+///
+/// The server evaluates it while the page renders, because `<head>` is written later, on a thread whose context may have another request's
+/// language, or none.
 #[component]
 pub fn PageTitle(#[prop(into)] text: TextProp) -> impl IntoView {
     let whole = move || (words().shell.title)(&text.get());

@@ -1,5 +1,5 @@
-//! A plan as the pages of restart, scale and create show it: what it comes to, its steps with the quorum during each, what will be written,
-//! the guards, and the form that confirms it. It watches whether what it was planned on is still so.
+//! The plan review that the action pages share: a summary, the steps with the quorum during each, the writes, the guards and the
+//! confirmation form. It also detects changes to the state that the plan is based on.
 
 mod command;
 mod confirm;
@@ -19,33 +19,32 @@ use self::{confirm::Confirm, ground::Ground, guards::Guards, head::Head, steps::
 pub use self::{confirm::Hidden, page::plan_page, writes::diff_line};
 use crate::{state::use_clock, ui::ReturnedProblem};
 
-/// Where a plan's forms and links go.
+/// The URLs and extra fields of a plan's confirmation form.
 #[derive(Clone, Debug)]
 pub struct PlanAsk {
-    /// Where it is confirmed.
+    /// The URL that the form posts to.
     pub action: Address,
-    /// Where the same plan is made anew.
+    /// The URL that computes the same plan again.
     pub again: Address,
-    /// Where to go without doing anything.
+    /// The URL that leaves without changing anything.
     pub back: Address,
-    /// The name that has to be typed, where one has: the ensemble's, or that of a member's pod.
+    /// The name that the user must type to confirm, if any: the ensemble's or a pod's.
     pub typed: Option<String>,
-    /// What the form carries besides the plan's own fields.
+    /// Hidden fields to submit along with the plan's own.
     pub hidden: Hidden,
 }
 
-/// A plan.
 #[component]
 pub fn PlanView(
     plan: Plan,
     ask: PlanAsk,
-    /// What the form was refused for.
+    /// The error from the last submission.
     returned: Returned,
-    /// The reason as typed so far; it outlives a plan that is made anew.
+    /// The reason entered so far. It survives replanning.
     reason: RwSignal<String>,
-    /// Makes the plan anew in place.
+    /// Computes the plan again without navigating.
     replan: Callback<()>,
-    /// A choice between plans, below what this one comes to.
+    /// A choice of alternative plans, shown below the summary.
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {

@@ -1,4 +1,4 @@
-//! How an ensemble is, in a title row of a page that shows something else of it: the word and the strip, following the ensemble by itself.
+//! An ensemble's live health badge and quorum bar, for the header of its subpages.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -16,16 +16,16 @@ use crate::{
     ui::{Badge, Shape, awaited},
 };
 
-/// The znode that a page shows, and what was last heard of it.
+/// The znode that a page shows, and the latest update about it.
 #[derive(Clone, Copy)]
 pub struct Watched {
     pub query: Memo<ZnodeQuery>,
-    /// The page was read again: what has happened counts from now.
+    /// Fires when the page's data is reloaded, so that changes are tracked from then on.
     pub reread: Trigger,
     pub news: RwSignal<Option<ZnodeNews>>,
 }
 
-/// The pulse. Nothing where the ensemble is not known: then the page itself says so.
+/// The badge and bar. Renders nothing if the ensemble can't be loaded, because the page itself reports that.
 #[component]
 pub fn EnsemblePulse(name: EnsembleName, #[prop(optional)] znode: Option<Watched>) -> impl IntoView {
     let page = server_fns::ask(move || name.clone(), server_fns::get_ensemble);
@@ -43,7 +43,7 @@ fn Beating(page: EnsemblePage, znode: Option<Watched>) -> impl IntoView {
                 seen.set(page.status);
             }
         }),
-        // A page has one stream: that of its znode tells of the ensemble, too.
+        // A page has only one stream, so the znode's stream also carries the ensemble's status.
         Some(Watched { query, reread, news: heard }) => {
             Effect::new(move |_| {
                 reread.track();

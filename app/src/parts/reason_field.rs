@@ -1,10 +1,9 @@
-//! Why something is done: the field of a form that is no plan of an ensemble. What was typed comes back when it is refused.
+//! The reason field of forms other than an ensemble's plan. It keeps its input when the form is rejected.
 
 use leptos::prelude::*;
 
 use crate::{i18n::words, state::use_returned, ui::textarea_text};
 
-/// The field.
 #[component]
 pub fn ReasonField() -> impl IntoView {
     let w = &words().publish.deed;

@@ -1,4 +1,4 @@
-//! The members side by side, in order of myid. A stall never moves: identity lives here, the strip is sorted.
+//! A card for each member, in `myid` order. Unlike the cells of the quorum bar, which are sorted by state, a member's card never moves.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
@@ -10,14 +10,13 @@ use crate::{
     ui::{Dash, Moment, Number},
 };
 
-/// All members.
 #[component]
 pub fn Stalls(members: Vec<Member>, now: Timestamp) -> impl IntoView {
     let stalls = members.into_iter().map(|member| view! { <Stall member now/> }).collect_view();
     view! { <ol class="stalls" aria-label=words().ensemble.stalls>{stalls}</ol> }
 }
 
-/// What a stall's border says.
+/// Returns the colour of a card's border.
 const fn tone(member: &Member) -> Option<&'static str> {
     match (member.state, member.cell) {
         (MemberState::Down, Cell::Down) => Some("down"),

@@ -1,11 +1,11 @@
-//! The quorum strip: places left of the post must be filled, places right of it are spare, observers stand apart.
+//! The quorum bar. The voters left of the divider are needed for a quorum, and those right of it are spare. Observers are shown separately.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{Cell, Strip};
 
 use crate::i18n::words;
 
-/// The class that draws a place.
+/// Returns a cell's CSS class.
 const fn class(cell: Cell) -> &'static str {
     match cell {
         Cell::Leader => "lead",
@@ -20,7 +20,7 @@ const fn class(cell: Cell) -> &'static str {
     }
 }
 
-/// The hue of the post: none while something is spare, or nobody knows.
+/// Returns the divider's colour, or `None` if there are spare voters or the state is unknown.
 fn tone(strip: &Strip) -> Option<&'static str> {
     let silent = |cell: &Cell| matches!(cell, Cell::Unknown | Cell::Stopped | Cell::Planned);
     match strip.survives() {
@@ -39,7 +39,7 @@ fn sides(strip: &Strip) -> (&[Cell], &[Cell]) {
     strip.voters.split_at(usize::from(strip.needed).min(strip.voters.len()))
 }
 
-/// The strip in a row of a table; `medium` on plans.
+/// The bar at the size of a table row. Plans use `medium`.
 #[component]
 pub fn QuorumStrip(strip: Strip, #[prop(optional)] medium: bool) -> impl IntoView {
     let (needed, spare) = sides(&strip);
@@ -55,7 +55,7 @@ pub fn QuorumStrip(strip: Strip, #[prop(optional)] medium: bool) -> impl IntoVie
     }
 }
 
-/// The strip at the head of a page, with brackets below.
+/// The large bar at the top of a page, with labelled brackets below.
 #[component]
 pub fn LargeStrip(strip: Strip) -> impl IntoView {
     let w = &words().strip;
@@ -82,7 +82,7 @@ fn side(class: &'static str, cells: impl IntoView, label: String) -> impl IntoVi
     }
 }
 
-/// One member's place alone, beside its role in words.
+/// A single member's cell, shown next to the name of its role.
 #[component]
 pub fn MemberCell(cell: Cell, votes: bool) -> impl IntoView {
     let cell = view! { <b class=class(cell)></b> };

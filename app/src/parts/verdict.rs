@@ -1,4 +1,4 @@
-//! The panel that opens a page: one sentence that says what is so, what it means, and the strip beside it.
+//! The panel at the top of a page: a headline, its explanation and the quorum bar.
 
 use leptos::prelude::*;
 use menagerie_model::Strip;
@@ -6,7 +6,7 @@ use menagerie_model::Strip;
 use super::LargeStrip;
 use crate::ui::{Mark, Shape};
 
-/// The panel. `say` follows the headline, `below` spans the panel's width.
+/// The panel. `explanation` follows the headline, and `footer` spans the panel's width.
 #[component]
 pub fn VerdictPanel(
     shape: Shape,

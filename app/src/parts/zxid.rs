@@ -1,12 +1,12 @@
-//! A zxid as people compare them: leading counter digits that all members share are quiet.
+//! A zxid formatted for comparison: leading counter digits that all members share are dimmed.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::Zxid;
 
-/// Digits of the counter; at most half of them are dimmed, so that something is left to read.
+/// The counter's length in hex digits. At most half are dimmed, so that some remain prominent.
 const DIGITS: usize = 8;
 
-/// How many leading digits of the counter all of them share, up to half. None where epochs differ.
+/// Counts the leading counter digits that all zxids share, up to half of them. Returns 0 if the epochs differ.
 pub fn shared_digits(zxids: &[Zxid]) -> usize {
     let Some((first, rest)) = zxids.split_first() else { return 0 };
     if rest.is_empty() || rest.iter().any(|other| other.epoch() != first.epoch()) {
@@ -21,7 +21,7 @@ fn counter(zxid: Zxid) -> String {
     format!("{:08x}", zxid.counter())
 }
 
-/// The zxid.
+/// A zxid with its first `shared` counter digits dimmed.
 #[component]
 pub fn ZxidText(zxid: Zxid, #[prop(optional)] shared: usize) -> impl IntoView {
     if zxid.epoch() == 0 {

@@ -12,7 +12,7 @@ use super::{json, told::JsonText};
 pub struct UnreadError(String);
 
 impl UnreadError {
-    /// What cannot be read is ours to mend.
+    /// Parses the error. Invalid JSON is Menagerie's own fault, so it becomes an internal error.
     pub fn read(&self) -> AppError {
         json::read(&self.0).unwrap_or(AppError::Internal { request_id: String::new() })
     }
@@ -30,7 +30,7 @@ impl From<AppError> for UnreadError {
 #[error("{0}")]
 pub struct CallError<E>(pub E);
 
-/// What the framework has to say about a call is never ours to show; a browser without an answer says so.
+/// Maps Leptos' errors, whose messages are never shown. A request that gets no response becomes `Unreachable`.
 impl FromServerFnError for CallError<AppError> {
     type Encoder = JsonText;
 
@@ -40,7 +40,7 @@ impl FromServerFnError for CallError<AppError> {
             ServerFnErrorErr::Args(_) | ServerFnErrorErr::MissingArg(_) | ServerFnErrorErr::Deserialization(_) => AppError::BadRequest,
             _ => AppError::Internal { request_id: String::new() },
         };
-        // The framework answers 500 to a call that it cannot read; the kind knows better.
+        // Leptos would respond with 500 to a request that it can't parse.
         #[cfg(feature = "ssr")]
         crate::response::say_status(Some(kind.status()));
         Self(kind)

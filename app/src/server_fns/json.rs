@@ -1,5 +1,7 @@
-//! Reads what the server wrote, in little code. `serde_json` is made for speed and exact errors, and repeats its parser inside the reader of every struct:
-//! that was a fifth of the page's program. Here it parses once, into its own tree, and a struct only walks that.
+//! A JSON deserialiser optimised for code size.
+//!
+//! `serde_json` is built for speed and precise errors, and repeats its parser in every struct's deserialiser, which would make up a fifth
+//! of the bundle. Here it parses once into a `Value`, and each struct only walks that tree.
 
 mod access;
 #[cfg(test)]
@@ -10,14 +12,14 @@ use std::{fmt, slice};
 use serde::de::{self, DeserializeOwned, Deserializer, Visitor};
 use serde_json::{Value, map};
 
-/// Not what the page expects. Only another release of the server writes that, and nobody is helped by knowing where.
+/// JSON that the page doesn't expect. It has no position, because only a different server release produces such JSON.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unexpected JSON")]
 pub struct Unreadable;
 
 type Result<T> = std::result::Result<T, Unreadable>;
 
-/// The value of a text.
+/// Deserialises a JSON string.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T> {
     T::deserialize(Json::of(&tree(text)?))
 }
@@ -32,16 +34,16 @@ impl de::Error for Unreadable {
     }
 }
 
-/// A value, or the key of one.
+/// A JSON value or, if the second field is set, an object's key.
 #[derive(Clone, Copy)]
 struct Json<'a>(&'a Value, Option<&'a str>);
 
 struct Items<'a>(slice::Iter<'a, Value>);
 
-/// With the value whose key was read last.
+/// An object's remaining entries, and the value of the last key read.
 struct Entries<'a>(map::Iter<'a>, &'a Value);
 
-/// Its name and its content.
+/// An enum variant's name and content.
 struct Variant<'a>(Json<'a>, Json<'a>);
 
 impl<'a> Json<'a> {
@@ -73,7 +75,7 @@ impl<'a> Json<'a> {
         Some(Entries(self.0.as_object()?.iter(), &Value::Null))
     }
 
-    /// A name alone, or an object with the name as its one key.
+    /// Reads a variant: either a bare name, or an object with the name as its only key.
     fn variant(self) -> Option<Variant<'a>> {
         let Some(mut entries) = self.entries() else { return Some(Variant(self, Self::of(&Value::Null))) };
         Some(Variant(entries.next_key()?, Self::of(entries.1)))
@@ -88,7 +90,7 @@ impl<'a> Entries<'a> {
     }
 }
 
-/// Methods that take one kind of value, and have a visitor visit it.
+/// Defines `deserialize_*` methods that each accept one kind of value and pass it to the visitor.
 macro_rules! only {
     ($($visit:ident($take:expr): $($method:ident($($unused:ty),*))*;)*) => { $($(
         fn $method<V: Visitor<'de>>(self, $(_: $unused,)* visitor: V) -> Result<V::Value> {

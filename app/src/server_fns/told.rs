@@ -1,5 +1,5 @@
-//! How answers are written for the page, in its document and later: as JSON, which one reader reads. With the framework's own encodings a browser would
-//! load two more for each type.
+//! The encoding of page data, both embedded in the document and in later responses. Both use the same JSON deserialiser, because Leptos'
+//! own encodings would add two more per type to the bundle.
 
 use leptos::{
     prelude::Resource,
@@ -17,13 +17,14 @@ use super::json::{Unreadable, read};
 /// JSON as text.
 pub struct JsonText;
 
-/// The encoding of every answer to a page.
+/// The encoding of every server function's response.
 pub type Told = Post<JsonText>;
 
-/// What a page has asked for.
+/// A resource that holds a page's data.
 pub type Asked<T, E = AppError> = Resource<Result<T, E>, JsonText>;
 
-/// Asks, and again whenever `source` changes. The document waits for the first answer, so that it reads without scripts.
+/// Creates a resource that fetches again whenever `source` changes. Server rendering waits for the first result, so the page works without
+/// scripts.
 pub fn ask<S, T, E, F>(source: impl Fn() -> S + Send + Sync + 'static, fetch: impl Fn(S) -> F + Send + Sync + 'static) -> Asked<T, E>
 where
     S: Clone + PartialEq + Send + Sync + 'static,

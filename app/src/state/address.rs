@@ -1,4 +1,4 @@
-//! What the address says: the page's query and the names in its path.
+//! Reactive access to the URL's query and path parameters.
 
 use leptos::prelude::*;
 use leptos_router::hooks::{use_location, use_params_map};
@@ -7,14 +7,15 @@ use menagerie_routes as routes;
 use menagerie_routes::Returned;
 use serde::de::DeserializeOwned;
 
-/// The query as the struct that the page understands.
+/// Parses the query string into `T`.
 pub fn use_query<T: DeserializeOwned + Default + PartialEq + Send + Sync + 'static>() -> Memo<T> {
     let search = use_location().search;
     Memo::new(move |_| routes::read(&search.get()))
 }
 
-/// What a form was refused for, where the address says so. The answer gets the refusal's status here and at once: what a page says later comes
-/// after its head is sent.
+/// Returns the error of a rejected form, if the URL has one.
+///
+/// On the server, it sets the error's HTTP status immediately, because the headers may be sent before the rest of the page renders.
 pub fn use_returned() -> Memo<Returned> {
     let returned = use_query::<Returned>();
     #[cfg(feature = "ssr")]
@@ -26,7 +27,7 @@ pub fn use_returned() -> Memo<Returned> {
     returned
 }
 
-/// The ensemble in the path.
+/// Returns the ensemble name in the path.
 pub fn use_ensemble_name() -> Memo<EnsembleName> {
     let params = use_params_map();
     Memo::new(move |_| {
@@ -37,13 +38,13 @@ pub fn use_ensemble_name() -> Memo<EnsembleName> {
     })
 }
 
-/// The operation in the path.
+/// Returns the operation ID in the path.
 pub fn use_operation_id() -> Memo<OperationId> {
     let params = use_params_map();
     Memo::new(move |_| OperationId(params.with(|p| p.get("id").unwrap_or_default())))
 }
 
-/// The path of the page, below the base.
+/// Returns the current path without the base path.
 pub fn here() -> Memo<String> {
     let path = use_location().pathname;
     Memo::new(move |_| path.with(|path| routes::below_base(path).to_owned()))

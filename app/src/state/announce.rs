@@ -1,8 +1,8 @@
-//! Sentences for those who listen: a verdict that changed politely, a lost quorum at once. Each is said once.
+//! Announcements for screen readers: polite for a changed verdict, assertive for a lost quorum. Each is announced once.
 
 use leptos::prelude::*;
 
-/// The two regions of the layout.
+/// The contents of the layout's two ARIA live regions.
 #[derive(Clone, Copy)]
 pub struct Announcer {
     polite: RwSignal<String>,
@@ -10,35 +10,34 @@ pub struct Announcer {
 }
 
 impl Announcer {
-    /// Said when the reader has time.
+    /// Announces a message when the screen reader is idle.
     pub fn say(self, sentence: String) {
         self.polite.set(sentence);
     }
 
-    /// Said at once.
+    /// Announces a message immediately.
     pub fn alert(self, sentence: String) {
         self.alert.set(sentence);
     }
 
-    /// What is to be said politely.
+    /// Returns the polite region's text.
     pub fn polite(self) -> String {
         self.polite.get()
     }
 
-    /// What is to be said at once.
+    /// Returns the assertive region's text.
     pub fn urgent(self) -> String {
         self.alert.get()
     }
 }
 
-/// Makes the announcer for the whole page.
+/// Provides the announcer to the whole app.
 pub fn provide_announcer() -> Announcer {
     let announcer = Announcer { polite: RwSignal::new(String::new()), alert: RwSignal::new(String::new()) };
     provide_context(announcer);
     announcer
 }
 
-/// The announcer.
 pub fn use_announcer() -> Announcer {
     use_context().unwrap_or_else(provide_announcer)
 }

@@ -1,23 +1,23 @@
-//! The clipboard, which a browser gives to secure pages only.
+//! The clipboard, which browsers offer only in secure contexts.
 
-/// Whether this page may write to it.
+/// Returns whether the page can write to the clipboard.
 #[cfg(feature = "hydrate")]
 pub fn can_copy() -> bool {
     leptos::prelude::window().is_secure_context()
 }
 
-/// Puts a text there. One that is refused leaves the text where it stands, to be selected by hand.
+/// Copies text to the clipboard. Failures are ignored, because the user can still select the text.
 #[cfg(feature = "hydrate")]
 pub fn copy(text: &str) {
     let _ = leptos::prelude::window().navigator().clipboard().write_text(text);
 }
 
-/// The server has none.
+/// Returns `false`: the server has no clipboard.
 #[cfg(not(feature = "hydrate"))]
 pub const fn can_copy() -> bool {
     false
 }
 
-/// The server has none.
+/// Does nothing on the server.
 #[cfg(not(feature = "hydrate"))]
 pub const fn copy(_text: &str) {}

@@ -1,5 +1,5 @@
-//! The time by which ages are said. On the server and at hydration it is the moment when the page was made; in the browser it then ticks
-//! once a second, set by what the server last said, so that a browser's wrong clock does no harm.
+//! The clock for relative times. On the server and during hydration, it shows the time when the page's data was read. In the browser, it
+//! then ticks once a second, synchronised with the server, so a wrong browser clock does no harm.
 
 use leptos::prelude::*;
 use menagerie_model::Timestamp;
@@ -12,26 +12,27 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// Now, never before `made`, the moment when what is shown was made. The page may be gone by then: a reader who leaves while it is drawn
-    /// takes its signals along.
+    /// Returns the current time, but no earlier than `loaded_at`, when the displayed data was read.
+    ///
+    /// Tolerates a disposed signal, which occurs if the client disconnects during rendering.
     pub fn now(self, made: Timestamp) -> Timestamp {
         self.tick.try_get().flatten().map_or(made, |tick| tick.max(made))
     }
 
-    /// Takes over the server's time.
+    /// Synchronises the clock with the server's time.
     pub fn align(self, server: Timestamp) {
         if let Some(browser) = browser_ms() {
             self.ahead_ms.set_value(Some(server.ms() - browser));
         }
     }
 
-    /// The server's time as far as the browser knows it.
+    /// Estimates the server's time. Returns `None` on the server, and before the first synchronisation.
     pub fn read(self) -> Option<Timestamp> {
         Some(Timestamp::from_ms(browser_ms()? + self.ahead_ms.get_value()?))
     }
 }
 
-/// Makes the clock for the whole page.
+/// Provides the clock to the whole app.
 pub fn provide_clock() -> Clock {
     let clock = Clock { tick: RwSignal::new(None), ahead_ms: StoredValue::new(None) };
     provide_context(clock);
@@ -39,7 +40,6 @@ pub fn provide_clock() -> Clock {
     clock
 }
 
-/// The clock.
 pub fn use_clock() -> Clock {
     use_context().unwrap_or_else(provide_clock)
 }

@@ -1,17 +1,18 @@
-//! What people call the company's sign-in, where there is one: the sign-in page has a button for it, and nobody is signed in there who could ask.
+//! The OIDC provider's display name, if one is configured. It is part of the document, because the sign-in page needs it for a button and
+//! has no session to request it with.
 
-/// Its name, as the server puts it into the context of every page.
+/// The display name, which the server puts into every page's context.
 #[cfg(feature = "ssr")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Company(pub Option<String>);
 
-/// On the server: as it is configured.
+/// Returns the configured name.
 #[cfg(feature = "ssr")]
 pub fn company() -> Option<String> {
     leptos::prelude::use_context::<Company>().and_then(|company| company.0)
 }
 
-/// In the browser: as the document says.
+/// Returns the name from the document's `data-company` attribute.
 #[cfg(not(feature = "ssr"))]
 pub fn company() -> Option<String> {
     leptos::prelude::document().document_element().and_then(|html| html.get_attribute("data-company"))

@@ -1,10 +1,10 @@
-//! What a page does again and again while it is looked at.
+//! Periodic tasks that run while the page is visible.
 
 use std::time::Duration;
 
 use leptos::prelude::*;
 
-/// Repeats until the view goes, and rests while its tab is hidden.
+/// Calls `task` at each interval until the view is disposed, except while the tab is hidden.
 pub fn every(interval: Duration, deed: impl Fn() + Clone + 'static) {
     Effect::new(move |_| {
         let deed = deed.clone();

@@ -1,5 +1,7 @@
-//! The page's one event stream. The page says which it needs; whole rows and whole views come. When nothing is heard for five seconds the mark
-//! says so, and after thirty nothing shown counts as known any more. It heals by itself. On the server there is no stream.
+//! The page's single event stream. Each page chooses its stream, whose events carry whole rows or views.
+//!
+//! After 5 seconds without an event, the live indicator shows that it is reconnecting. After 30 seconds, everything displayed counts as
+//! unknown. The stream reconnects automatically. There is no stream on the server.
 
 #[cfg(feature = "hydrate")]
 mod stream;
@@ -10,29 +12,29 @@ use menagerie_routes as routes;
 use menagerie_routes::Address;
 use serde::de::DeserializeOwned;
 
-/// How the stream is.
+/// The stream's connection state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(not(feature = "hydrate"), expect(dead_code, reason = "only a browser has a stream"))]
 pub enum Link {
-    /// The page needs none, or it has not begun.
+    /// The page needs no stream, or it hasn't started yet.
     #[default]
     Off,
-    /// Heard within five seconds.
+    /// An event arrived in the last 5 seconds.
     Live,
-    /// Not heard for five seconds.
+    /// No event for 5 seconds.
     Reconnecting,
-    /// Not heard for thirty seconds: since then nothing is known.
+    /// No event for 30 seconds. The state has been unknown since this time.
     Lost(Timestamp),
 }
 
-/// The stream as pages see it.
+/// The stream's reactive state.
 #[derive(Clone, Copy)]
 pub struct Live {
     link: RwSignal<Link>,
     heard: RwSignal<Option<Timestamp>>,
-    /// What surrounds the page, as last heard.
+    /// The latest data for the layout.
     viewer: RwSignal<Option<Viewer>>,
-    /// Whether the page itself follows, and not only what surrounds it.
+    /// Whether the stream updates the page's content, and not only the layout.
     page: RwSignal<bool>,
 }
 
@@ -41,29 +43,29 @@ impl Live {
         Self { link: RwSignal::default(), heard: RwSignal::default(), viewer: RwSignal::default(), page: RwSignal::default() }
     }
 
-    // A reader who leaves while a page is drawn takes its signals along: what is gone reads as nothing heard.
+    // The signals are disposed if the client disconnects during rendering. The getters then return their defaults.
 
-    /// How the stream is.
+    /// Returns the connection state.
     pub fn link(self) -> Link {
         self.link.try_get().unwrap_or_default()
     }
 
-    /// When it was last heard, by the server's clock.
+    /// Returns the time of the last event, by the server's clock.
     pub fn heard(self) -> Option<Timestamp> {
         self.heard.try_get().flatten()
     }
 
-    /// What surrounds every page, once the stream has said it.
+    /// Returns the latest data for the layout, once the stream has sent any.
     pub fn viewer(self) -> Option<Viewer> {
         self.viewer.try_get().flatten()
     }
 
-    /// Whether what the page shows follows by itself.
+    /// Returns whether the page's content updates live.
     pub fn follows(self) -> bool {
         self.page.try_get().unwrap_or_default()
     }
 
-    /// Since when nothing is known any more.
+    /// Returns the time of the last event if the stream is lost.
     pub fn lost(self) -> Option<Timestamp> {
         match self.link() {
             Link::Lost(since) => Some(since),
@@ -72,22 +74,21 @@ impl Live {
     }
 }
 
-/// Makes the stream's state for the whole page.
+/// Provides the stream's state to the whole app.
 pub fn provide_live() {
     provide_context(Live::new());
 }
 
-/// The stream's state.
 pub fn use_live() -> Live {
     use_context().unwrap_or_else(Live::new)
 }
 
-/// Opens the stream of what is shown, until that is shown no longer. Every event is given to `on`.
+/// Subscribes to a page's event stream until the view is disposed.
 pub fn follow<P: DeserializeOwned + 'static>(address: Address, on: impl Fn(News<P>) + Clone + 'static) {
     open(address, true, on);
 }
 
-/// Opens the stream of what surrounds the page only: a form, or a record of what has been.
+/// Subscribes to layout updates only, for pages such as forms and logs whose content isn't streamed.
 pub fn follow_panel() {
     open(routes::panel_events(), false, |_: News<()>| {});
 }

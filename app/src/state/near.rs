@@ -1,10 +1,10 @@
-//! What every cell of a table asks for, within its reach: a context is looked for from owner to owner, and a page's rows lie many owners deep.
+//! Speeds up context lookups in tables. A lookup walks up the owner tree, and a page's rows are many owners deep.
 
 use leptos::prelude::provide_context;
 
 use super::{use_clock, use_live};
 
-/// Repeats language, clock and stream for everything that is drawn by the present owner.
+/// Provides the language, clock and stream again at the current owner.
 pub fn bring_near() {
     #[cfg(feature = "ssr")]
     provide_context(crate::i18n::language());

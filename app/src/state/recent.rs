@@ -1,26 +1,25 @@
-//! Ensembles that this browser showed last, for the search. The browser keeps them, and nobody else learns them.
+//! Recently viewed ensembles, for the search page. They are kept in local storage and never leave the browser.
 
 use menagerie_model::EnsembleName;
 
-/// The store of the browser, and how many it keeps.
 #[cfg(feature = "hydrate")]
 const STORE: &str = "recent";
 #[cfg(feature = "hydrate")]
 const KEPT: usize = 8;
 
-/// The newest first.
+/// Returns the recently viewed ensembles, newest first.
 #[cfg(feature = "hydrate")]
 pub fn recent() -> Vec<EnsembleName> {
     let kept = store().and_then(|store| store.get_item(STORE).ok().flatten()).unwrap_or_default();
     kept.lines().filter_map(named).collect()
 }
 
-/// Puts one first.
+/// Moves an ensemble to the front of the list.
 #[cfg(feature = "hydrate")]
 pub fn remember(name: &EnsembleName) {
     let others = recent().into_iter().filter(|other| other != name);
     let all: Vec<String> = std::iter::once(name.clone()).chain(others).take(KEPT).map(|name| name.to_string()).collect();
-    // A browser that keeps nothing has no recent ensembles.
+    // If storage fails, there are simply no recent ensembles.
     let _ = store().map(|store| store.set_item(STORE, &all.join("\n")));
 }
 
@@ -35,12 +34,12 @@ fn named(line: &str) -> Option<EnsembleName> {
     Some(EnsembleName::new(parts.next()?, parts.next()?, parts.next()?))
 }
 
-/// The server keeps none.
+/// Returns an empty list on the server.
 #[cfg(not(feature = "hydrate"))]
 pub const fn recent() -> Vec<EnsembleName> {
     Vec::new()
 }
 
-/// The server keeps none.
+/// Does nothing on the server.
 #[cfg(not(feature = "hydrate"))]
 pub const fn remember(_name: &EnsembleName) {}

@@ -1,4 +1,4 @@
-//! Light, dark, or as the system says. Kept in a cookie, so that the server writes it into the document and nothing flashes.
+//! The colour theme: light, dark or the system's. It is stored in a cookie, so the server renders it and the wrong theme never flashes.
 
 use leptos::prelude::*;
 
@@ -6,7 +6,6 @@ use leptos::prelude::*;
 #[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
-/// A choice of colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Theme {
     #[default]
@@ -16,10 +15,9 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// All of them.
     pub const ALL: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 
-    /// The value of `data-theme`; none follows the system.
+    /// Returns the value of `data-theme`, or `None` for the system theme.
     pub const fn key(self) -> Option<&'static str> {
         match self {
             Theme::System => None,
@@ -33,17 +31,16 @@ impl Theme {
     }
 }
 
-/// Makes the theme for the whole page.
+/// Provides the theme to the whole app.
 pub fn provide_theme() {
     provide_context(RwSignal::new(initial()));
 }
 
-/// The theme.
 pub fn use_theme() -> RwSignal<Theme> {
     use_context().unwrap_or_else(|| RwSignal::new(Theme::System))
 }
 
-/// The theme that the request's cookie names.
+/// Reads the theme from the request's cookie.
 #[cfg(feature = "ssr")]
 pub fn of_request() -> Theme {
     let Some(parts) = use_context::<http::request::Parts>() else { return Theme::System };
@@ -62,13 +59,13 @@ fn initial() -> Theme {
     document().document_element().and_then(|html| html.get_attribute("data-theme")).map(|key| Theme::from_key(&key)).unwrap_or_default()
 }
 
-/// Takes a choice over into the document, and remembers it for a year.
+/// Applies a theme to the document, and stores it for a year.
 #[cfg(feature = "hydrate")]
 pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
     use wasm_bindgen::JsCast;
     chosen.set(theme);
     let Some(html) = document().document_element() else { return };
-    // A document that refuses its own attribute or cookie is left as it is: nothing depends on it.
+    // Failures to set the attribute or the cookie are ignored, because nothing depends on them.
     let _ = match theme.key() {
         Some(key) => html.set_attribute("data-theme", key),
         None => html.remove_attribute("data-theme"),
@@ -78,7 +75,7 @@ pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
     }
 }
 
-/// On the server nobody clicks.
+/// Sets only the signal on the server.
 #[cfg(not(feature = "hydrate"))]
 pub fn choose(chosen: RwSignal<Theme>, theme: Theme) {
     chosen.set(theme);

@@ -1,13 +1,13 @@
-//! What a list does when somebody has stopped typing into its filter. It outlives the list, which is drawn anew meanwhile.
+//! Debouncing for filter inputs. The timer outlives the list, which may render again in the meantime.
 
-/// Does it a moment after the last call: an earlier one is forgotten.
+/// Runs `callback` after a short delay, cancelling any call that is still pending.
 #[cfg(feature = "hydrate")]
 pub fn when_typed(then: impl FnOnce() + 'static) {
     use std::{cell::Cell, time::Duration};
 
     use leptos::{leptos_dom::helpers::TimeoutHandle, prelude::set_timeout_with_handle};
 
-    /// As long as somebody who types needs for the next letter.
+    /// About the time between two keystrokes.
     const PAUSE: Duration = Duration::from_millis(250);
     thread_local!(static WAITS: Cell<Option<TimeoutHandle>> = const { Cell::new(None) });
 
@@ -17,7 +17,7 @@ pub fn when_typed(then: impl FnOnce() + 'static) {
     }
 }
 
-/// On the server nobody types.
+/// Does nothing on the server.
 #[cfg(not(feature = "hydrate"))]
 pub fn when_typed(then: impl FnOnce() + 'static) {
     drop(then);

@@ -1,10 +1,10 @@
-//! A state as shape and word.
+//! A status badge: an icon and a label.
 
 use leptos::prelude::*;
 
 use super::{Mark, Shape};
 
-/// A state; quiet where it asks for nothing.
+/// The badge. States that need no attention are muted.
 #[component]
 pub fn Badge(shape: Shape, #[prop(into)] word: String) -> impl IntoView {
     let quiet = matches!(shape, Shape::Ok | Shape::Unknown | Shape::Stopped | Shape::Wait);

@@ -1,4 +1,4 @@
-//! A button that copies a text; where the browser gives no clipboard, there is none.
+//! A button that copies text. It is hidden if the browser offers no clipboard.
 
 use leptos::prelude::*;
 
@@ -8,7 +8,6 @@ use crate::{
     state::{can_copy, copy},
 };
 
-/// The button.
 #[component]
 pub fn CopyButton(text: String) -> impl IntoView {
     let w = &words().shell;

@@ -1,26 +1,27 @@
-//! What follows its signals in the browser, and is drawn once on the server. There nothing changes any more, and rendering calls a closure three
-//! times: twice to find out what it waits for, and once for the page.
+//! Wrappers that are reactive in the browser, but evaluated once on the server. Signals don't change there, and Leptos would call a closure
+//! three times: twice to find the resources that it waits for, and once to render.
 
 use leptos::prelude::*;
 
-/// A view that follows what it reads. All have one type, so that a browser loads the code that follows signals once, and not once for each.
+/// Wraps a view that renders again when its signals change. All such views have one type, so the bundle contains the reactive code only
+/// once.
 #[cfg(not(feature = "ssr"))]
 pub fn drawn<F: Fn() -> V + Send + 'static, V: IntoView + 'static>(view: F) -> Box<dyn Fn() -> AnyView + Send> {
     Box::new(move || super::erased(view()))
 }
 
-/// The view as it is now.
+/// Renders the view once.
 #[cfg(feature = "ssr")]
 pub fn drawn<F: Fn() -> V, V>(view: F) -> V {
     view()
 }
 
-/// A view that waits for a resource. What it showed before stays meanwhile.
+/// Wraps a view that waits for a resource. The previous content stays visible while it loads.
 pub fn awaited<F: Future<Output = AnyView> + Send + 'static>(view: impl Fn() -> F + Send + 'static) -> impl IntoView {
     view! { <Transition>{drawn(move || Suspend::new(view()))}</Transition> }
 }
 
-/// A value that is made anew when what it reads changes, and told on only where it differs.
+/// Memoises a value: it is computed again when its signals change, and notifies subscribers only if the result differs.
 #[cfg(not(feature = "ssr"))]
 pub fn remembered<F, T>(value: F) -> impl Fn() -> T + Copy + Send + Sync + 'static
 where
@@ -31,7 +32,7 @@ where
     move || memo.get()
 }
 
-/// The value as it is now: on the server it is read once.
+/// Returns the closure unchanged, because the server reads it only once.
 #[cfg(feature = "ssr")]
 pub const fn remembered<F: Fn() -> T, T>(value: F) -> F {
     value

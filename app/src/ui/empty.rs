@@ -1,10 +1,10 @@
-//! Nothing to show: why, and the way on.
+//! The empty state of a list or page.
 
 use leptos::prelude::*;
 
 use super::{Icon, IconName};
 
-/// An empty place that explains itself.
+/// Explains why there is nothing to show. The children are buttons or links for the next step.
 #[component]
 pub fn Empty(
     icon: IconName,

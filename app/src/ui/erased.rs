@@ -1,15 +1,17 @@
-//! A view without its type. Leptos keeps two ways to hydrate each erased view, at once and step by step, and a browser would load both. Only the router has
-//! to wait for anything, and it does so before it draws.
+//! Type erasure for views, with less code in the browser.
+//!
+//! Leptos generates synchronous and asynchronous hydration code for each erased view, and the browser would download both. Only the router
+//! ever waits, and it does so before rendering.
 
 use leptos::prelude::*;
 
-/// Instead of `into_any`, for large views.
+/// Erases the type of a view. Use it instead of `into_any` for large views.
 #[cfg(feature = "ssr")]
 pub fn erased(view: impl IntoView + 'static) -> AnyView {
     view.into_any()
 }
 
-/// Instead of `into_any`, for large views.
+/// Erases the type of a view. Use it instead of `into_any` for large views.
 #[cfg(not(feature = "ssr"))]
 pub fn erased(view: impl IntoView + 'static) -> AnyView {
     browser::AtOnce(view).into_any()
@@ -26,7 +28,7 @@ mod browser {
         },
     };
 
-    /// The same view, but for `hydrate_async`, which is left to its default: `hydrate`.
+    /// A wrapper that forwards everything except `hydrate_async`, whose default implementation calls `hydrate`.
     pub struct AtOnce<V>(pub V);
 
     impl<V: Render> Render for AtOnce<V> {

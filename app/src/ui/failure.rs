@@ -1,4 +1,4 @@
-//! What a resource fails with, and how that is shown. The fleet comes without the code that reads and shows errors, and fetches it when it has one.
+//! Rendering of resource errors. The fleet page ships without the code that parses and renders errors, and loads it on the first error.
 
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use menagerie_model::error::AppError;
@@ -6,9 +6,9 @@ use menagerie_model::error::AppError;
 use super::{NotLoaded, Problem, erased};
 use crate::{i18n::load_for_pages, on_demand::on_demand, server_fns::UnreadError};
 
-/// An error that can stand in place of a page.
+/// An error that can be rendered in place of a page.
 pub trait Failure: Clone + Send + Sync + 'static {
-    /// What stands there.
+    /// Renders the error.
     fn shown(self) -> impl Future<Output = AnyView> + Send;
 }
 
@@ -26,10 +26,10 @@ impl Failure for UnreadError {
 
 type Show = fn(&UnreadError) -> AnyView;
 
-/// Fetches that code with the words of other pages, which it needs.
+/// Loads the code that renders errors, along with the messages of the other pages, which it needs.
 pub async fn load_problems() -> Option<Show> {
     let part = async { problems().await.ok() };
-    // A browser has one thread.
+    // The wrapper can't panic, because the browser is single-threaded.
     #[cfg(feature = "hydrate")]
     let part = send_wrapper::SendWrapper::new(part);
     let (show, has_words) = futures::future::join(part, load_for_pages()).await;

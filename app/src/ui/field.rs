@@ -1,32 +1,30 @@
-//! A field of a form with its label, its hint, and what is wrong with it.
+//! A form field with its label, hint and validation error.
 
 use leptos::prelude::*;
 
 use super::{Mark, Shape, textarea_text};
 
-/// One of the values to choose from: what is sent, and what is read.
+/// An option of a `<select>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub value: String,
     pub label: String,
 }
 
-/// A text field, or a list where `choices` are given.
+/// Renders a text field, or a `<select>` if `choices` is given.
 #[component]
 pub fn Field(
-    /// Its name in the form; also its id.
+    /// The field's name in the form, also used as its ID.
     name: &'static str,
     #[prop(into)] label: String,
     #[prop(into)] value: String,
     #[prop(optional, into)] hint: String,
     #[prop(optional, into)] placeholder: String,
-    /// Whether nothing can be typed.
-    #[prop(optional)]
-    closed: bool,
+    #[prop(optional)] closed: bool,
     #[prop(default = None)] fault: Option<String>,
     #[prop(optional)] choices: Option<Vec<Choice>>,
     #[prop(optional)] list: Option<Vec<String>>,
-    /// Lines of a text that has several.
+    /// The number of lines. If non-zero, the field is a `<textarea>`.
     #[prop(optional)]
     rows: u8,
 ) -> impl IntoView {

@@ -1,4 +1,4 @@
-//! An icon of the sprite. It never stands without a word beside it or in its parent's label.
+//! Icons from the SVG sprite. An icon always needs text, either next to it or in its parent's label.
 
 use leptos::prelude::*;
 
@@ -64,7 +64,7 @@ impl IconName {
     }
 }
 
-/// An icon.
+/// Renders an icon, hidden from screen readers.
 #[component]
 pub fn Icon(name: IconName, #[prop(optional)] spin: bool) -> impl IntoView {
     let class = if spin { "i spin" } else { "i" };

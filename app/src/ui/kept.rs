@@ -1,27 +1,28 @@
-//! Parts of a page that the server draws once for all who are shown the same, and keeps as text until that changes. A table of a hundred rows is
-//! thousands of elements, each a value of its own before it is written: most of what a page costs.
+//! A server-side cache of rendered HTML, shared by all users who see the same data.
+//!
+//! A table of 100 rows has thousands of elements, and each is built as a value before it is written. That is most of the cost of a page.
 
 #[cfg(not(feature = "ssr"))]
 pub use browser::{Kept, kept};
 #[cfg(feature = "ssr")]
 pub use server::{Kept, kept};
 
-/// In the browser nothing is kept: a view follows its signals by itself.
+/// The browser caches nothing, because views track their signals.
 #[cfg(not(feature = "ssr"))]
 mod browser {
     use std::marker::PhantomData;
 
-    /// No memory at all.
+    /// A placeholder that stores nothing.
     pub struct Kept<K, S>(PhantomData<fn() -> (K, S)>);
 
     impl<K, S> Kept<K, S> {
-        /// Nothing.
+        /// Creates the placeholder.
         pub const fn new() -> Self {
             Self(PhantomData)
         }
     }
 
-    /// The view.
+    /// Renders the view without caching it.
     pub fn kept<K, S, V>(_memory: &'static Kept<K, S>, _key: K, shows: S, view: impl FnOnce(&S) -> V) -> V {
         view(&shows)
     }
@@ -36,19 +37,20 @@ mod server {
 
     use leptos::{prelude::RenderHtml, tachys::html::InertElement};
 
-    /// Beyond so many everything is forgotten: a page of a hundred rows is some 100 kB, and so many different ones at one moment are seldom.
+    /// The cache is cleared when it reaches this size. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
     const MOST: usize = 32;
 
-    /// The text of parts by key, each with what it shows.
+    /// HTML fragments by key, each with the data that it was rendered from.
     pub struct Kept<K, S>(Mutex<BTreeMap<K, (S, Arc<str>)>>);
 
     impl<K: Ord, S: Eq> Kept<K, S> {
-        /// Nothing yet.
+        /// Creates an empty cache.
         pub const fn new() -> Self {
             Self(Mutex::new(BTreeMap::new()))
         }
 
-        /// The text under that key if it shows the same, drawn now if not. Two who ask at once may both draw it: nobody waits.
+        /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent callers may both render, so neither has
+        /// to wait.
         fn text(&self, key: K, shows: S, draw: impl FnOnce(&S) -> String) -> Arc<str> {
             if let Some(text) = self.lock(|texts| texts.get(&key).filter(|(shown, _)| *shown == shows).map(|(_, text)| text.clone())) {
                 return text;
@@ -63,14 +65,16 @@ mod server {
             text
         }
 
-        // Entries are put in whole, so a poisoned lock is as good as any.
+        // A panic can't leave a partial entry, so poisoning is ignored.
         fn lock<T>(&self, look: impl FnOnce(&mut BTreeMap<K, (S, Arc<str>)>) -> T) -> T {
             look(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
         }
     }
 
-    /// The view as text. It has to be one element with nothing in it that is waited for; the same key and the same `shows` have to give the same
-    /// text, so everything that it is drawn from stands in one of them, the language too.
+    /// Renders the view to HTML, or takes it from the cache.
+    ///
+    /// The view must be a single element that awaits nothing. Equal `key` and `data` must produce equal HTML, so together they have to
+    /// cover every input, including the language.
     pub fn kept<K: Ord, S: Eq, V: RenderHtml>(memory: &'static Kept<K, S>, key: K, shows: S, view: impl FnOnce(&S) -> V) -> InertElement {
         InertElement::new(memory.text(key, shows, |shows| view(shows).to_html()).to_string())
     }

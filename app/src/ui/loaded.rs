@@ -1,4 +1,4 @@
-//! What a resource brought, or its problem. A page is read without scripts, so its resources block the first answer.
+//! Rendering of a resource's value or error. Pages must work without scripts, so their resources block the initial response.
 
 use leptos::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::{
     state::{bring_near, use_clock},
 };
 
-/// Shows a resource by `view`. `now` says by whose clock the value was made.
+/// Renders a resource with `view`. `now` extracts the server time at which the value was produced.
 #[component]
 pub fn Loaded<T, E, F, V>(resource: Asked<T, E>, now: fn(&T) -> Option<menagerie_model::Timestamp>, view: F) -> impl IntoView
 where

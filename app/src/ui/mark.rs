@@ -1,9 +1,9 @@
-//! The shape of a state. Shape and word always stand together, so that a state is clear without colour.
+//! Status marks. A shape is always paired with text, so that a state is clear without colour.
 
 use leptos::prelude::*;
 use menagerie_model::{Health, Underway};
 
-/// The shapes; each has its hue by `data-s`.
+/// The shape of a status mark. The `data-s` attribute selects its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     Ok,
@@ -18,7 +18,7 @@ pub enum Shape {
 }
 
 impl Shape {
-    /// The value of `data-s`.
+    /// Returns the value of `data-s`.
     pub const fn key(self) -> &'static str {
         match self {
             Shape::Ok => "ok",
@@ -62,13 +62,13 @@ impl From<Health> for Shape {
 }
 
 impl Shape {
-    /// The shape of a health, or of what is done on purpose and explains it.
+    /// Returns the shape for a health state, or `Busy` if maintenance explains that state.
     pub fn of(health: Health, underway: Option<Underway>) -> Self {
         if underway.is_some() { Shape::Busy } else { health.into() }
     }
 }
 
-/// The shape alone; its parent carries the word and `data-s`.
+/// Renders only the shape. The parent supplies the text and `data-s`.
 #[component]
 pub fn Mark(shape: Shape, #[prop(optional)] spin: bool) -> impl IntoView {
     let class = if spin { "m spin" } else { "m" };

@@ -1,10 +1,10 @@
-//! A banner or a notice: a shape, what is so, what it means.
+//! Banners and notices, with a status mark, a title and an explanation.
 
 use leptos::prelude::*;
 
 use super::{Mark, Shape};
 
-/// A notice. Trouble is announced at once, the rest politely.
+/// Renders a notice. Screen readers announce failures immediately and everything else politely.
 #[component]
 pub fn Note(
     shape: Shape,

@@ -1,17 +1,17 @@
-//! Numbers in cells, and the dash for what is not known.
+//! Numbers in table cells.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
 
 use crate::i18n::words;
 
-/// Not known: never zero, never the last good value.
+/// Renders a dash for an unknown value, which must never appear as zero or as the last known value.
 #[component]
 pub fn Dash() -> impl IntoView {
     view! { <span class="dim"><span aria-hidden="true">"–"</span><span class="vh">{words().shell.not_known}</span></span> }
 }
 
-/// A whole number, or the dash.
+/// Renders an integer, or a dash if it is unknown.
 #[component]
 pub fn Number(value: Option<u64>) -> impl IntoView {
     match value {

@@ -1,10 +1,10 @@
-//! The line below a table: what is shown, and the pages beside it.
+//! Pagination controls below a table.
 
 use leptos::prelude::*;
 
 use crate::i18n::words;
 
-/// Where the other pages are; `None` where there is none.
+/// Renders a summary of the visible rows, and links to the previous and next page if they exist.
 #[component]
 pub fn Pager(
     #[prop(into)] shown: String,

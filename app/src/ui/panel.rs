@@ -1,11 +1,11 @@
-//! A titled part of a page.
+//! A titled section of a page.
 
 use leptos::prelude::*;
 
-/// A panel whose header names it for everyone.
+/// Renders a section whose heading is also its accessible name.
 #[component]
 pub fn Panel(
-    /// The header's id, unique on the page.
+    /// The heading's ID, unique on the page.
     id: &'static str,
     #[prop(into)] title: String,
     #[prop(optional, into)] note: String,

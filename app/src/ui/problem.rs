@@ -1,4 +1,4 @@
-//! What went wrong, as a person can act on it, with a way out.
+//! Error pages and notices, with links that help the user to recover.
 
 use leptos::prelude::*;
 use menagerie_model::{Verb, error::AppError, fleet::FleetQuery};
@@ -8,7 +8,7 @@ use menagerie_routes::Returned;
 use super::{Note, Shape};
 use crate::{i18n::words, state::use_ensemble_name};
 
-/// A page that cannot be shown, and where to go instead. Nobody signed in: the sign-in page, which leads back.
+/// Renders an error in place of a page. Redirects signed-out users to the sign-in page, which sends them back afterwards.
 #[component]
 pub fn Problem(error: AppError) -> impl IntoView {
     let w = &words().problem;
@@ -17,7 +17,7 @@ pub fn Problem(error: AppError) -> impl IntoView {
     if signed_out {
         to_sign_in();
     }
-    // What answers nothing now may answer soon. A server that is away would answer with the browser's own page.
+    // A 503 may clear up soon. Don't reload automatically if the server is unreachable, or the browser would show its own error page.
     let again = (error.status() == 503).then(|| view! { <Again by_itself=error != AppError::Unreachable/> });
     let why = match &error {
         AppError::Forbidden { verb } => Some(routes::why(*verb, "")),
@@ -44,7 +44,7 @@ pub fn Problem(error: AppError) -> impl IntoView {
     }
 }
 
-/// A part of the program that did not arrive: the server is away, or another version runs there by now. Loading the page whole helps in both cases.
+/// Reports that lazily loaded code didn't arrive: the server is down or now runs another version. A full reload helps in both cases.
 #[component]
 pub fn NotLoaded() -> impl IntoView {
     let w = &words().shell;
@@ -56,7 +56,7 @@ pub fn NotLoaded() -> impl IntoView {
     }
 }
 
-/// What stands in place of a page: what is so, what it means, and the ways out.
+/// Renders a title and an explanation in place of a page. The children are recovery links.
 #[component]
 pub fn Instead(#[prop(into)] what: String, #[prop(into)] so: String, children: Children) -> impl IntoView {
     view! {
@@ -70,13 +70,13 @@ pub fn Instead(#[prop(into)] what: String, #[prop(into)] so: String, children: C
     }
 }
 
-/// The same page once more: by a click, and with scripts by itself.
+/// Renders a link that reloads the page. With `auto_reload` and scripts, the page also reloads after 10 seconds.
 #[component]
 pub fn Again(by_itself: bool) -> impl IntoView {
     #[cfg(feature = "hydrate")]
     Effect::new(move |_| {
         let reload = move || {
-            // Where the browser refuses, the link still leads there.
+            // If the browser refuses, the link still works.
             let _ = window().location().reload();
         };
         if by_itself && let Ok(timer) = set_timeout_with_handle(reload, std::time::Duration::from_secs(10)) {
@@ -99,12 +99,12 @@ fn to_sign_in() {
     Effect::new(move |_| {
         let location = window().location();
         let here = format!("{}{}", location.pathname().unwrap_or_default(), location.search().unwrap_or_default());
-        // Where the browser refuses to leave, the link on the page still leads there.
+        // If the browser refuses to navigate, the link on the page still works.
         let _ = location.set_href(&routes::login(routes::below_base(&here)).to_string());
     });
 }
 
-/// What a form was refused for, above the page that it came from.
+/// Shows why a form was rejected, above the page that submitted it.
 #[component]
 pub fn ReturnedProblem(returned: Returned) -> impl IntoView {
     let w = &words().problem;

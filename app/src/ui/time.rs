@@ -1,5 +1,7 @@
-//! Moments in words, with the exact time at hand. On the server and at hydration the page's own clock counts; later the browser's, set by
-//! what the server last said, so that both render the same.
+//! Human-readable times, with the exact time in a tooltip.
+//!
+//! The server and hydration both use the page's timestamp, so that they render the same text. After that, the browser's clock is used,
+//! aligned with the latest server time.
 
 use leptos::prelude::*;
 use menagerie_i18n::time::Span;
@@ -8,7 +10,7 @@ use menagerie_model::Timestamp;
 use super::drawn;
 use crate::{i18n::words, state::use_clock};
 
-/// `38 min ago`.
+/// Renders a relative time: `38 min ago`.
 #[component]
 pub fn Ago(at: Timestamp, now: Timestamp) -> impl IntoView {
     let clock = use_clock();
@@ -16,7 +18,7 @@ pub fn Ago(at: Timestamp, now: Timestamp) -> impl IntoView {
     view! { <time datetime=at.rfc3339() title=at.exact()>{text}</time> }
 }
 
-/// `38 min`.
+/// Renders an age: `38 min`.
 #[component]
 pub fn Age(at: Timestamp, now: Timestamp) -> impl IntoView {
     let clock = use_clock();
@@ -24,13 +26,13 @@ pub fn Age(at: Timestamp, now: Timestamp) -> impl IntoView {
     view! { <time datetime=at.rfc3339() title=at.exact()>{text}</time> }
 }
 
-/// `14:02:17`, with the date where it is another day.
+/// Renders a time of day, `14:02:17`, with the date unless it is today.
 #[component]
 pub fn Moment(at: Timestamp, now: Timestamp) -> impl IntoView {
     view! { <time datetime=at.rfc3339() title=at.exact()>{(words().time.moment)(at, now)}</time> }
 }
 
-/// `21 s so far`.
+/// Renders a running duration: `21 s so far`.
 #[component]
 pub fn SoFar(from: Timestamp, now: Timestamp) -> impl IntoView {
     let clock = use_clock();

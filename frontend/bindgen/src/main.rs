@@ -1,7 +1,8 @@
-//! `menagerie-bindgen WASM FOLDER`: writes the page's program and its JavaScript into the folder, as `wasm-bindgen --target web --no-typescript` does, and
-//! beside it the parts that a browser fetches only when it needs them (`app/src/pages/apart.rs`).
-//! That command brings a test runner with a web server and a driver for browsers along; the library behind it compiles in a third of the time,
-//! and the lock file holds it at the version of the crate.
+//! `menagerie-bindgen WASM FOLDER` writes the frontend's WebAssembly and JavaScript to the folder, like `wasm-bindgen --target web
+//! --no-typescript`. It also splits off the chunks that the browser loads lazily.
+//!
+//! The `wasm-bindgen` command includes a test runner with a web server and a browser driver. Its library compiles in a third of the time,
+//! and the lock file keeps it at the same version as the `wasm-bindgen` crate.
 
 use std::{env, error::Error, fs, path::Path};
 
@@ -24,17 +25,19 @@ fn main() -> Result<(), Box<dyn Error>> {
     for part in wasm_split_cli_support::transform(parts)?.split_modules {
         fs::write(&part, nameless(&fs::read(&part)?)?)?;
     }
-    // The parts ask for what the linker exported.
+    // The chunks import the linker's exports, so those must be kept.
     let mut bindgen = Bindgen::new();
     bindgen.web(true)?.typescript(false).remove_name_section(true).keep_lld_exports(true).demangle(false);
     bindgen.input_path(&main).out_name("menagerie").generate(folder)?;
     fs::remove_file(&main)?;
-    // The name by which the page's shell asks for it.
+    // The HTML shell requests the file by this name.
     fs::rename(named("menagerie_bg.wasm"), named("menagerie.wasm"))?;
     Ok(())
 }
 
-/// A part without the names of its functions, which are most of it, and which every page that is opened would read: a panic says file and line without them.
+/// Removes the function names from a chunk.
+///
+/// They make up most of its size and would be read on every page load. Panics report file and line without them.
 fn nameless(part: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     let mut module = Module::new();
     for payload in Parser::new(0).parse_all(part) {

@@ -1,4 +1,4 @@
-//! A cluster beside the pages: whether its API answers, and how many ensembles it has.
+//! A cluster in the navigation: whether its API server is reachable, and its number of ensembles.
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
@@ -14,7 +14,7 @@ use crate::{
     ui::{Mark, Shape, drawn},
 };
 
-/// The cluster, as the stream last said; unknown once the stream is lost.
+/// The cluster's latest streamed state. It shows as unknown while the stream is lost.
 #[component]
 pub fn Cluster(cluster: ClusterState) -> impl IntoView {
     let (live, clock) = (use_live(), use_clock());

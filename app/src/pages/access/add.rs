@@ -1,4 +1,4 @@
-//! The form that adds an account. What was typed comes back in the address when it is refused.
+//! The form that adds an account. Rejected input comes back in the URL.
 
 use leptos::prelude::*;
 use menagerie_model::access::{AccountForm, AccountKind, PeopleQuery, rule_book};
@@ -10,7 +10,6 @@ use crate::{
     ui::{Choice, Field},
 };
 
-/// The form.
 #[component]
 pub fn Add(scopes: Vec<String>) -> impl IntoView {
     let w = &words().access;
@@ -36,7 +35,7 @@ pub fn Add(scopes: Vec<String>) -> impl IntoView {
     }
 }
 
-/// Every role to choose from; with a word for none where that is a choice.
+/// Returns every role as a choice, after an empty choice if `none` gives a label for it.
 pub fn roles(none: Option<&'static str>) -> Vec<Choice> {
     let none = none.map(|word| Choice { value: String::new(), label: word.into() });
     let all = rule_book().map(|(role, _)| Choice { value: role.key().into(), label: (words().shell.role)(role).into() });

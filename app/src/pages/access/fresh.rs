@@ -1,10 +1,10 @@
-//! A secret that was just made; one click selects all of it.
+//! A newly created secret. One click selects all of it.
 
 use leptos::prelude::*;
 
 use crate::ui::{CopyButton, Mark, Shape};
 
-/// The secret, and what to do with it.
+/// The secret, with a hint on how to use it.
 #[component]
 pub fn FreshNote(#[prop(into)] what: String, how: &'static str, secret: String) -> impl IntoView {
     view! {

@@ -1,4 +1,4 @@
-//! One account in full: its bindings and what can be done about it.
+//! An account's details: its bindings, sessions and actions.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -14,7 +14,6 @@ use crate::{
     ui::{Badge, Field, Moment, Shape},
 };
 
-/// The account.
 #[component]
 pub fn Opened(
     account: AccountRow,
@@ -62,7 +61,7 @@ fn Bound(row: BindingRow) -> impl IntoView {
     view! { <li class="row">{view! { <super::row::Bound binding=row.binding/> }}{by}{remove}</li> }
 }
 
-/// What was typed comes back in the address when it is refused.
+/// The form that adds a binding. Rejected input comes back in the URL.
 #[component]
 fn Bind(account: AccountId, scopes: Vec<String>) -> impl IntoView {
     let w = &words().access;

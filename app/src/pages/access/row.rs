@@ -1,4 +1,4 @@
-//! One account in the list: what it is bound to, what it holds, when it was seen.
+//! An account in the list: its bindings, its session and token counts, and when it was last seen.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Ago, Badge, Shape},
 };
 
-/// The row; its link opens the account above the list.
+/// A table row whose link opens the account's details above the list.
 #[component]
 pub fn Row(account: AccountRow, query: PeopleQuery, open: bool, now: Timestamp) -> impl IntoView {
     let w = &words().access;
@@ -37,7 +37,7 @@ pub fn Row(account: AccountRow, query: PeopleQuery, open: bool, now: Timestamp) 
     }
 }
 
-/// `operator  alpha/orders`.
+/// A binding's role and scope, such as `operator alpha/orders`.
 #[component]
 pub fn Bound(binding: Binding) -> impl IntoView {
     let w = words();

@@ -1,4 +1,4 @@
-//! The rule book: roles × verbs, as the server decides by it.
+//! The matrix of roles and verbs that the server uses for authorisation.
 
 use leptos::prelude::*;
 use menagerie_model::access::{Verb, rule_book};
@@ -8,7 +8,6 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The table.
 #[component]
 pub fn RuleBook() -> impl IntoView {
     let w = words();

@@ -1,4 +1,4 @@
-//! People, tokens, sessions: pages beside each other.
+//! The tabs of the access pages.
 
 use leptos::prelude::*;
 use menagerie_model::access::{CompanyQuery, CredentialForm, PeopleQuery};
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::{i18n::words, state::company};
 
-/// The row of tabs; people stand in it for those who may see them.
+/// The tab bar. Only administrators see the tabs for users, OIDC and credentials.
 #[component]
 pub fn Tabs(at: &'static str, can_admin: bool) -> impl IntoView {
     let w = &words().access;

@@ -1,4 +1,4 @@
-//! Where rules have other limits and durations, and the form that sets them.
+//! Overrides of the rules' limits and durations, and the form that sets them.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -13,7 +13,7 @@ use crate::{
     ui::{Field, Panel},
 };
 
-/// Both; nothing where nothing is set and nothing can be.
+/// The list and the form. Renders nothing if there are no overrides and the user can't add any.
 #[component]
 pub fn Thresholds(thresholds: Vec<(Threshold, bool)>, scopes: Vec<String>, typed: ThresholdForm) -> impl IntoView {
     let w = &words().alerts;

@@ -1,4 +1,4 @@
-//! What the pages of alerts share: their tabs, and why nobody would be told.
+//! The header that the alert pages share: tabs, and a warning if no notifications would be sent.
 
 use leptos::prelude::*;
 use menagerie_model::alert::{Rule, ThresholdForm, page::AlertsFrame};
@@ -9,7 +9,7 @@ use crate::{
     ui::{Choice, Note, Shape},
 };
 
-/// The tabs, of which that one is open.
+/// The header. `active` is the index of the current tab.
 #[component]
 pub fn Frame(at: usize, frame: AlertsFrame, scope: String) -> impl IntoView {
     let w = &words().alerts;
@@ -28,7 +28,7 @@ pub fn Frame(at: usize, frame: AlertsFrame, scope: String) -> impl IntoView {
     }
 }
 
-/// Every rule, for a list.
+/// Returns every rule as a choice.
 pub fn rule_choices() -> impl Iterator<Item = Choice> {
     Rule::ALL.into_iter().map(|rule| Choice { value: rule.key().into(), label: (words().alerts.rule)(rule).into() })
 }

@@ -1,4 +1,4 @@
-//! What is muted, and the form that mutes more.
+//! Active mutes, and the form that adds one.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -13,7 +13,7 @@ use crate::{
     ui::{Choice, Field, Panel},
 };
 
-/// Both; nothing where nothing is muted and nothing can be.
+/// The list and the form. Renders nothing if there are no mutes and the user can't add any.
 #[component]
 pub fn Mutes(mutes: Vec<(Mute, bool)>, scopes: Vec<String>, typed: MuteForm) -> impl IntoView {
     let w = &words().alerts;
@@ -36,7 +36,7 @@ fn row((mute, can_end): (Mute, bool)) -> impl IntoView {
     view! { <li><div><strong>{title}</strong><p class="soft">{format!("{} · {} · {}", mute.reason, mute.by, (w.muted_until)(mute.until))}</p></div>{end}</li> }
 }
 
-/// Folded, unless somebody came for it.
+/// Renders the form, collapsed unless the URL fills in a rule, duration or reason.
 fn form(scopes: Vec<String>, MuteForm { scope, rule, hours, reason }: MuteForm) -> impl IntoView {
     let (w, label) = (&words().alerts, words().problem.field);
     let is_wanted = !rule.is_empty() || !hours.is_empty() || !reason.is_empty();

@@ -15,7 +15,7 @@ use crate::{
     ui::{Badge, Moment, Shape},
 };
 
-/// One that fires, with what can be done about it.
+/// Renders a firing alert with its actions.
 pub fn firing(AlertRow { alert, muted_until, can_change }: AlertRow, now: Timestamp) -> impl IntoView {
     let (w, severity) = (&words().alerts, alert.rule.severity());
     let shape = if muted_until.is_some() {
@@ -41,7 +41,7 @@ pub fn firing(AlertRow { alert, muted_until, can_change }: AlertRow, now: Timest
     view! { <li>{said(alert.clone(), badge, notes.into_iter().flatten().collect(), now)}<div class="row">{acknowledge}{mute}</div></li> }
 }
 
-/// One that has ended.
+/// Renders a resolved alert.
 pub fn resolved(alert: Alert, now: Timestamp) -> impl IntoView {
     let w = words();
     let lasted = (w.alerts.lasted)(&(w.time.span)(Span::between(alert.since, alert.resolved_at.unwrap_or(now))));

@@ -1,4 +1,4 @@
-//! Days to choose, what is shown as a file, and the check of the chain.
+//! Links to date ranges, exports and the verification of the hash chain.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -33,7 +33,7 @@ pub fn Days(query: AuditQuery, can_check: bool, now: Timestamp) -> impl IntoView
     }
 }
 
-/// The day so many days ago, in UTC.
+/// Returns the UTC date `days_ago` days before `now`.
 fn day(now: Timestamp, ago: i64) -> String {
     now.plus_ms(-ago * DAY_MS).rfc3339().chars().take(10).collect()
 }

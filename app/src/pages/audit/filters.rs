@@ -1,4 +1,4 @@
-//! Person, ensemble, action, result and time: one form whose answer is an address.
+//! Filters by user, ensemble, action, result and time. The form uses GET, so every result has a URL.
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
@@ -10,7 +10,6 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The row of filters.
 #[component]
 pub fn Filters(query: AuditQuery) -> impl IntoView {
     let f = &words().audit.filter;
@@ -48,7 +47,7 @@ fn Pick(name: &'static str, label: &'static str, chosen: String, options: Vec<(&
     }
 }
 
-/// A date and time as browsers ask for it.
+/// A native date and time input.
 #[component]
 fn Time(name: &'static str, label: &'static str, value: String) -> impl IntoView {
     view! {
@@ -59,7 +58,7 @@ fn Time(name: &'static str, label: &'static str, value: String) -> impl IntoView
     }
 }
 
-/// What the address says, as such a field shows it: to the minute and without a zone, a day with the given time of day.
+/// Converts a time from the URL to a `datetime-local` value: to the minute, without a zone. A plain date gets `default_time`.
 fn field(typed: &str, of_day: &str) -> String {
     let typed = typed.trim();
     match typed.len() {

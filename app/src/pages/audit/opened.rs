@@ -1,4 +1,4 @@
-//! An event in full: state before and after, the request, the operation that followed, its place in the chain.
+//! An audit event's details: the state before and after, the request, the resulting operation and its hash in the chain.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::audit::{AuditAction, AuditEvent, AuditQuery};
@@ -6,14 +6,13 @@ use menagerie_routes as routes;
 
 use crate::i18n::words;
 
-/// The record.
 #[component]
 pub fn Opened(event: AuditEvent) -> impl IntoView {
     let w = &words().audit;
     let by = routes::audit(&AuditQuery { actor: event.actor.clone(), ..AuditQuery::default() }).to_string();
     let on =
         event.ensemble.as_ref().map(|name| routes::audit(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string());
-    // Before a creation there is nothing.
+    // A creation has no previous state.
     let before = event.before.clone().filter(|_| event.action != AuditAction::Create);
     let states = [(w.before, before), (w.after, event.after.clone())];
     let states: Vec<_> = states.into_iter().filter_map(|(title, json)| json.map(|json| state(title, &json))).collect();

@@ -1,4 +1,4 @@
-//! One event in the table; opened, its whole record stands below it.
+//! A row of the audit table.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
@@ -25,7 +25,7 @@ impl From<AuditResult> for Shape {
     }
 }
 
-/// The row, and what is open below it. Its link opens it; once open, the link closes it.
+/// An event's row, followed by its details when expanded. The link toggles them.
 #[component]
 pub fn Row(event: AuditEvent, query: AuditQuery, now: Timestamp) -> impl IntoView {
     let w = &words().audit;
@@ -52,7 +52,8 @@ pub fn Row(event: AuditEvent, query: AuditQuery, now: Timestamp) -> impl IntoVie
     }
 }
 
-/// The ensemble, with its znode where it was about one; otherwise the account, token, group or package, with the role that it was given or lost.
+/// Describes the event's target: the ensemble and its znode, if any, or else the account, token, group or package, with the role that it
+/// gained or lost.
 fn on(event: &AuditEvent) -> Option<String> {
     let about = event.about();
     if let Some(name) = &event.ensemble {

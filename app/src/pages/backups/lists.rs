@@ -1,4 +1,4 @@
-//! The backups that are kept, and what came of restoring them.
+//! The lists of retained backups and of restore results.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -13,7 +13,6 @@ use crate::{
     ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
 };
 
-/// The backups.
 #[component]
 pub fn Kept(page: BackupsPage) -> impl IntoView {
     let w = &words().backups;
@@ -42,7 +41,7 @@ fn backup(page: &BackupsPage, backup: &Backup) -> AnyView {
     .into_any()
 }
 
-/// The restores, where there were any.
+/// The restores. Renders nothing if there are none.
 #[component]
 pub fn Restores(page: BackupsPage) -> impl IntoView {
     let rows: Vec<AnyView> = page.restores.iter().map(|(one, address)| restore(&page, one, address.clone())).collect();

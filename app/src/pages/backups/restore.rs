@@ -13,7 +13,7 @@ use crate::{
     ui::{Choice, Field, Panel},
 };
 
-/// The form, where there is something to restore.
+/// The form. Renders nothing unless a backup has finished.
 #[component]
 pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
     let w = &words().backups;
@@ -32,7 +32,7 @@ pub fn RestorePanel(page: BackupsPage) -> impl IntoView {
     let form = if page.targets.is_empty() {
         view! { <p>{w.no_target}</p><div class="row">{create}</div> }.into_any()
     } else {
-        // None is chosen beforehand: an empty ensemble may be another team's.
+        // No target is preselected, because an empty ensemble may belong to another team.
         let targets = page.targets.into_iter().map(|name| view! { <option>{name}</option> }).collect_view();
         view! {
             <form class="stack tight" method="post" action=routes::restore_backup(&page.ensemble).to_string()>

@@ -1,4 +1,4 @@
-//! Who came in, with the groups that arrived, what they give, and what rules that are not in force would add.
+//! Users who have signed in through OIDC: their groups, the roles that these grant, and the roles that unenforced rules would add.
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
@@ -13,7 +13,7 @@ use crate::{
     ui::{Ago, Icon, IconName},
 };
 
-/// The last ones, and a way to find the others.
+/// The most recent users, with a search for the others.
 #[component]
 pub fn People(people: Vec<CompanyPerson>, rules: Vec<GroupRule>, matched: u32, q: String, now: Timestamp) -> impl IntoView {
     let w = &words().access;

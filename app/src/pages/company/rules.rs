@@ -1,4 +1,4 @@
-//! The rules: which group gives which role. A new one gives nothing before somebody puts it into force.
+//! Rules that map groups to roles. A new rule grants nothing until it is enforced.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::access::{EVERYBODY, GroupRule, GroupRuleForm};
@@ -39,7 +39,7 @@ pub fn Rules(rules: Vec<GroupRule>, scopes: Vec<String>) -> impl IntoView {
     }
 }
 
-/// The form. A group below leads here, and what was refused comes back.
+/// The form that adds a rule. It is prefilled from the URL, by a group's link or after rejected input.
 #[component]
 fn New(scopes: Vec<String>) -> impl IntoView {
     let w = &words().access;

@@ -1,4 +1,4 @@
-//! The fields of the form, each with its value, its default, and what is wrong with it.
+//! The form's fields, each with its value, default and validation error.
 
 use leptos::prelude::*;
 use menagerie_model::action::{
@@ -24,7 +24,6 @@ const CLIENTS: [SettingKey; 5] = [
 const DISK: [SettingKey; 5] =
     [SettingKey::SnapCount, SettingKey::SnapRetainCount, SettingKey::PurgeInterval, SettingKey::PreAllocSize, SettingKey::CommitLogCount];
 
-/// All fields.
 #[component]
 pub fn Fields(page: ConfigurePage) -> impl IntoView {
     let w = &words().configure;
@@ -43,7 +42,7 @@ pub fn Fields(page: ConfigurePage) -> impl IntoView {
     }
 }
 
-/// A field with what was typed, else with the value as it stands. What is not passed on cannot be typed.
+/// Renders a field with the entered value, or else the current one. A setting that wouldn't reach the server can't be edited.
 fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>> {
     let setting: &PresentSetting = page.settings.iter().find(|setting| setting.key == key)?;
     let present = setting.value.as_deref().unwrap_or_default();
@@ -55,7 +54,7 @@ fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>>
     Some(view! { <Field name=key.key() label=key.key() value hint placeholder closed fault=wrong/> })
 }
 
-/// Whether members restart for it.
+/// The choice between restarting the members now and later.
 #[component]
 pub fn When(later: bool) -> impl IntoView {
     let w = &words().configure;

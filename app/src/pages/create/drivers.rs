@@ -1,4 +1,4 @@
-//! Who shall run it, asked first: each driver with what it can and cannot do, and where its operator is.
+//! The choice of driver, which comes first: what each one supports, and which clusters have its operator.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Mark, Panel, Shape},
 };
 
-/// The choice.
 #[component]
 pub fn Drivers(page: CreatePage) -> impl IntoView {
     let w = &words().create;
@@ -38,12 +37,12 @@ pub fn Drivers(page: CreatePage) -> impl IntoView {
     }
 }
 
-/// The clusters that serve the driver's objects.
+/// Returns the clusters whose API serves the driver's resources.
 fn served(clusters: &[ClusterOffer], kind: DriverKind) -> Vec<String> {
     clusters.iter().filter(|cluster| cluster.drivers.contains(&kind)).map(|cluster| cluster.name.clone()).collect()
 }
 
-/// Clusters that have OpenSaola and yet cannot use it, each with the next thing to do.
+/// Returns a hint for each cluster that has OpenSaola but can't use it yet.
 fn lacking(clusters: &[ClusterOffer]) -> Vec<String> {
     let lacks = |cluster: &ClusterOffer| match cluster.package {
         Err(PlatformLack::Platform) | Ok(_) => None,
@@ -52,7 +51,7 @@ fn lacking(clusters: &[ClusterOffer]) -> Vec<String> {
     clusters.iter().filter_map(lacks).collect()
 }
 
-/// A driver without an operator stands there, too, with what would have to be installed.
+/// A driver's radio button. If no cluster has the operator, it is disabled and says what to install.
 #[component]
 fn Pick(kind: DriverKind, where_served: Vec<String>, lacking: Vec<String>, checked: bool) -> impl IntoView {
     let w = &words().create;

@@ -1,4 +1,4 @@
-//! What the form as it was sent comes to: what it survives, and what it takes from the cluster.
+//! A summary of the submitted form: the failures that the ensemble would tolerate, and the resources that it would use.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -9,7 +9,6 @@ use menagerie_model::{
 use super::sizes::healthy;
 use crate::{i18n::words, parts::LargeStrip, ui::Panel};
 
-/// The facts beside the form.
 #[component]
 pub fn Facts(form: CreateForm) -> impl IntoView {
     let w = &words().create;

@@ -1,4 +1,4 @@
-//! What is wrong with the form, as links to its fields. It takes the focus, so that nobody searches.
+//! The form's validation errors, as links to their fields. The summary takes the focus, so users don't have to look for it.
 
 use leptos::prelude::*;
 use menagerie_model::action::create::CreateFault;
@@ -8,14 +8,14 @@ use crate::{
     ui::{Mark, Shape},
 };
 
-/// The summary; nothing where all is well.
+/// The error summary. Renders nothing if there are no errors.
 #[component]
 pub fn Faults(faults: Vec<CreateFault>) -> impl IntoView {
     let w = words();
     let summary = NodeRef::<leptos::html::Div>::new();
     Effect::new(move |_| {
         if let Some(summary) = summary.get() {
-            // A browser that does not move the focus still shows the summary first.
+            // If focusing fails, the summary is still at the top of the form.
             let _ = summary.focus();
         }
     });

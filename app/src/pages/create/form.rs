@@ -1,4 +1,4 @@
-//! The fields of the form, each with what is wrong with it.
+//! The form's fields, each with its validation error.
 
 use leptos::prelude::*;
 use menagerie_model::action::{
@@ -12,7 +12,6 @@ use crate::{
     ui::{Choice, Field, Panel},
 };
 
-/// All fields.
 #[component]
 pub fn FormFields(page: CreatePage) -> impl IntoView {
     let w = &words().create;
@@ -34,7 +33,7 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
     }
 }
 
-/// What is wrong with a field, in words.
+/// Returns a field's error message, if it has one.
 pub fn fault(faults: &[CreateFault], name: Name) -> Option<String> {
     faults.iter().find(|fault| fault.field == name).map(|found| (words().problem.fault)(name, &found.fault))
 }
@@ -84,7 +83,7 @@ fn Resources(page: CreatePage) -> impl IntoView {
     }
 }
 
-/// Where classes may not be seen their names are typed.
+/// The storage class field: a list, or free text if Menagerie lacks permission to list the classes of some cluster.
 #[component]
 fn Class(clusters: Vec<ClusterOffer>, value: String, fault: Option<String>) -> impl IntoView {
     let w = words();

@@ -1,8 +1,8 @@
-//! The form once more, unseen, below its review.
+//! The hidden copy of the form on the review page.
 
 use menagerie_model::action::create::CreateForm;
 
-/// What the confirming form carries: everything that was typed.
+/// Returns all entered values, for the confirmation form to submit.
 pub fn fields(form: &CreateForm) -> Vec<(&'static str, String)> {
     let form = form.clone();
     vec![

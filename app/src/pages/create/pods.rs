@@ -1,4 +1,4 @@
-//! What else the pod template of a new ensemble can have: folded, as most need none of it; open where something was typed.
+//! Optional pod template fields for a new ensemble. Few ensembles need them, so they are collapsed unless one has a value.
 
 use leptos::prelude::*;
 use menagerie_model::action::{
@@ -13,10 +13,9 @@ use crate::{
     ui::{Choice, Field, Icon, IconName, Panel},
 };
 
-/// Lines of a field that can have many.
+/// The height of a multi-line field.
 const ROWS: u8 = 3;
 
-/// The fold.
 #[component]
 pub fn Pods(page: CreatePage) -> impl IntoView {
     let w = &words().pod_template;

@@ -1,4 +1,4 @@
-//! How many members, with what each size survives; and which version.
+//! The fields for the number of members, with the failures that each size tolerates, and for the version.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -17,7 +17,7 @@ use crate::{
     ui::{Choice, Field, Mark, Shape},
 };
 
-/// The strip of so many healthy voters.
+/// Builds the quorum bar of `size` healthy voters.
 pub fn healthy(size: u16) -> Strip {
     let mut cells = vec![Cell::Follower; usize::from(size)];
     if let Some(first) = cells.first_mut() {
@@ -26,7 +26,6 @@ pub fn healthy(size: u16) -> Strip {
     Strip::new(cells, vec![])
 }
 
-/// Size and version.
 #[component]
 pub fn Sizes(page: CreatePage) -> impl IntoView {
     let w = words();
@@ -36,7 +35,7 @@ pub fn Sizes(page: CreatePage) -> impl IntoView {
     let wrong = wrong.map(|text| view! { <p class="err" id="members-err"><Mark shape=Shape::Down/><span>{text}</span></p> });
     let mut versions: Vec<Choice> = Vec::new();
     for offered in &page.offer.versions {
-        // Two drivers may have images of one version.
+        // Two drivers may offer images of the same version.
         if versions.iter().all(|known| known.value != offered.version) {
             versions.push(Choice { value: offered.version.clone(), label: offered.version.clone() });
         }

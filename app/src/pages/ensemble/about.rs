@@ -1,4 +1,4 @@
-//! Facts that seldom change: what manages it, where clients connect, why it was taken for ZooKeeper.
+//! Details that rarely change: the ensemble's owner, its client endpoint, and why it was recognised as ZooKeeper.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Ago, Mark, Moment, Panel, Shape, drawn},
 };
 
-/// The facts.
 #[component]
 pub fn About(shown: Shown) -> impl IntoView {
     let w = &words().ensemble;

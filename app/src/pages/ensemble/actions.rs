@@ -1,4 +1,4 @@
-//! What OpenSaola was asked to do to this ensemble, in its own words.
+//! The OpenSaola actions on this ensemble, with OpenSaola's own messages.
 
 use leptos::prelude::*;
 use menagerie_model::{Timestamp, package::ActionRow};
@@ -10,7 +10,7 @@ use crate::{
     ui::{Ago, Icon, IconName, Panel, drawn},
 };
 
-/// The list; nothing where it was asked for nothing.
+/// The list. Renders nothing if there are no actions.
 #[component]
 pub fn Actions(shown: Shown) -> impl IntoView {
     let w = &words().package;

@@ -1,4 +1,5 @@
-//! Who owns the pods: each object from the one that a person declares down to the pods, with what it says of itself. Evidence, not verdict.
+//! The owner chain, from the object that a user declares down to the pods, with the status that each object reports. This is evidence, not
+//! the verdict.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -14,7 +15,6 @@ use crate::{
     ui::{Ago, Panel, drawn},
 };
 
-/// The chain.
 #[component]
 pub fn Chain(shown: Shown) -> impl IntoView {
     let w = &words().owner;

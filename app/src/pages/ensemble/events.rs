@@ -1,4 +1,4 @@
-//! Recent events of Kubernetes about the ensemble's objects, in Kubernetes' own words.
+//! Recent Kubernetes events about the ensemble's objects, with their original messages.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
@@ -9,10 +9,9 @@ use crate::{
     ui::{Ago, Icon, IconName, Mark, Panel, Shape, drawn},
 };
 
-/// Shown at once; the others a click away.
+/// Events beyond this number are collapsed.
 const NEWEST: usize = 8;
 
-/// The list.
 #[component]
 pub fn Events(shown: Shown) -> impl IntoView {
     let w = &words().ensemble;

@@ -1,4 +1,4 @@
-//! What is not as it should be, worst first, each with what to do.
+//! The ensemble's findings, most severe first, each with advice.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,7 +15,7 @@ use crate::{
     ui::{Icon, IconName, Mark, Panel, drawn},
 };
 
-/// The findings. A calm day keeps their place, so that the first one moves nothing.
+/// The findings. The panel is shown even when empty, so the first finding doesn't shift the layout.
 #[component]
 pub fn Findings(shown: Shown) -> impl IntoView {
     let w = &words().finding;
@@ -49,7 +49,7 @@ pub fn Findings(shown: Shown) -> impl IntoView {
     })
 }
 
-/// What may be done now, of what helps against findings.
+/// The actions that fix findings, and whether each is currently available.
 #[derive(Clone, Copy)]
 struct Offered {
     repair: bool,
@@ -57,7 +57,9 @@ struct Offered {
     pods: bool,
 }
 
-/// A change that its first member did not come up by is not brought to the others: where a repair is offered, it is the way out of what it left.
+/// Returns whether a failed change can cause this finding.
+///
+/// A change stops if its first member fails to start with it. A repair, if offered, fixes what that leaves behind.
 fn is_left_by_a_change(finding: &Finding) -> bool {
     matches!(
         finding,
@@ -71,7 +73,7 @@ fn is_left_by_a_change(finding: &Finding) -> bool {
     )
 }
 
-/// The log that says more.
+/// Returns the URL of the affected member's log, if the viewer may read it.
 fn log_of(finding: &Finding, page: &EnsemblePage) -> Option<routes::Address> {
     let myid = match finding {
         Finding::MemberDown { myid, .. } | Finding::MemberStaysOut { myid, .. } => myid,

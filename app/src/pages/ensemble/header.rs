@@ -1,4 +1,4 @@
-//! The title row: name, facts as tags, what may be done.
+//! The page header: the ensemble's name, tags and actions.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Icon, IconName, drawn},
 };
 
-/// The row.
 #[component]
 pub fn Header(shown: Shown) -> impl IntoView {
     drawn(move || {
@@ -68,12 +67,12 @@ fn znodes(name: &EnsembleName) -> impl IntoView + use<> {
     }
 }
 
-/// What fits on one line; the others stand in the menu beside it.
+/// Returns whether the action gets its own button. The others go into a menu, so that the header fits on one line.
 const fn is_frequent(action: ActionKind) -> bool {
     matches!(action, ActionKind::Restart | ActionKind::Scale | ActionKind::Upgrade | ActionKind::Start)
 }
 
-/// A blocked action still opens its plan, which says why and what would unblock it.
+/// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
 fn action(name: &EnsembleName, ability: &Ability, class: &'static str) -> impl IntoView + use<> {
     let (icon, key) = match ability.action {
         ActionKind::Restart => (IconName::Restart, Some("r")),
@@ -88,7 +87,7 @@ fn action(name: &EnsembleName, ability: &Ability, class: &'static str) -> impl I
     };
     let href = routes::action(name, ability.action);
     let blocked = ability.blocked_by.is_some();
-    // The lock takes the icon's place, so that no button moves when a guard begins to block.
+    // The lock replaces the icon, so that no button moves when a guard starts to block.
     let icon = if blocked { IconName::Lock } else { icon };
     view! {
         <a class=class class:blocked=blocked data-key=key href=href.to_string() aria-describedby=blocked.then_some("blocked")>

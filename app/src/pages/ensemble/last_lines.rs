@@ -1,4 +1,4 @@
-//! What a member logged before it crashed. The page does not wait for it: without scripts there is the link.
+//! The last lines that a member logged before it crashed. They load after the page, so without scripts there is only a link.
 
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_model::{
@@ -17,7 +17,7 @@ use crate::{
 
 const LINES: usize = 6;
 
-/// Of the first member that has crashed, read again after each restart.
+/// The log tail of the first crashed member. It reloads after each restart.
 #[component]
 pub fn LastLines(shown: Shown) -> impl IntoView {
     let crash = |member: &Member| {

@@ -1,4 +1,4 @@
-//! The members in a table: what each says it is, how far it has come, and where it runs. Each value knows when and by whom it was learnt.
+//! The members table: each member's reported role, replication progress and placement. Polled values carry their time and source.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
@@ -11,7 +11,6 @@ use crate::{
     ui::{Age, Dash, Number, Panel, drawn},
 };
 
-/// The table.
 #[component]
 pub fn Members(shown: Shown) -> impl IntoView {
     let w = &words().ensemble;
@@ -62,7 +61,7 @@ fn Columns() -> impl IntoView {
 fn row(member: &Member, shared: usize, now: Timestamp) -> impl IntoView + use<> {
     let w = &words().ensemble;
     let seen = member.srvr.as_ref();
-    // The last answer of a member that stopped answering is kept for its age; its figures are not those of now.
+    // An unreachable member's last response is used only for its age, because its figures are stale.
     let srvr = seen.map(|seen| &seen.value).filter(|_| member.state.serves());
     let facts = member.facts.as_ref();
     let tone = match member.state {

@@ -14,7 +14,6 @@ use crate::{
     ui::{Ago, Icon, IconName, Panel, drawn},
 };
 
-/// The list.
 #[component]
 pub fn Operations(shown: Shown) -> impl IntoView {
     let w = &words().ensemble;

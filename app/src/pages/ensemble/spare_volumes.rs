@@ -1,4 +1,4 @@
-//! Volumes that no wanted member has: what a smaller size left behind, or an earlier ensemble of the name. Nothing where there is none.
+//! Volumes that belong to no desired member, left by a scale-down or by an earlier ensemble of the same name.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Ago, Panel, drawn},
 };
 
-/// The table, and how they are removed.
+/// The volumes and a command that deletes them. Renders nothing if there are none.
 #[component]
 pub fn SpareVolumes(shown: Shown) -> impl IntoView {
     let w = &words().ensemble.spare_volumes;
@@ -64,7 +64,7 @@ fn row(spare: &SpareVolume, layout: Layout, now: Timestamp) -> impl IntoView + u
     }
 }
 
-/// Names of claims hold nothing that a shell could misread: Kubernetes takes none that does.
+/// Builds the `kubectl` command. Claim names need no quoting, because Kubernetes allows no shell metacharacters in them.
 fn command(status: &EnsembleStatus) -> String {
     let claims: Vec<&str> = status.spare_volumes.iter().map(|spare| spare.volume.claim.as_str()).collect();
     format!("kubectl --namespace {} delete persistentvolumeclaim {}", status.name.namespace, claims.join(" "))

@@ -1,4 +1,4 @@
-//! The sections of this page and the pages beside it.
+//! Tabs that link to this page's sections and to the ensemble's other pages.
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
@@ -12,7 +12,6 @@ use menagerie_routes as routes;
 use super::Shown;
 use crate::{i18n::words, ui::drawn};
 
-/// The row of tabs.
 #[component]
 pub fn Tabs(shown: Shown) -> impl IntoView {
     let w = &words().ensemble;

@@ -1,4 +1,4 @@
-//! What is so, what it means for the quorum, what is safe next, and every member.
+//! The verdict: the ensemble's state, what it means for the quorum, what is safe to do next, and every member.
 
 use leptos::prelude::*;
 use menagerie_model::{EnsemblePage, ensemble::page::Obstacle, plan::GuardFact};
@@ -11,7 +11,6 @@ use crate::{
     ui::{Icon, IconName, Shape, drawn},
 };
 
-/// The verdict.
 #[component]
 pub fn Verdict(shown: Shown) -> impl IntoView {
     drawn(move || {

@@ -1,4 +1,4 @@
-//! Accepting findings of one kind: for which ensembles, why, and for how long.
+//! The form that accepts findings of one kind for selected ensembles, with a reason and a duration.
 
 use leptos::prelude::*;
 use menagerie_model::EnsembleName;
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::{i18n::words, state::use_returned};
 
-/// The form, folded until somebody wants it.
+/// The form, initially collapsed.
 #[component]
 pub fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
     let w = &words().finding.fleet;

@@ -1,4 +1,4 @@
-//! What was accepted, until when and why.
+//! Accepted findings, with their expiry dates and reasons.
 
 use leptos::prelude::*;
 use menagerie_model::fleet::findings::Acceptance;
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::{i18n::words, ui::Panel};
 
-/// The list; nothing where nothing was accepted.
+/// The list. Renders nothing if it is empty.
 #[component]
 pub fn Accepted(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
     let w = &words().finding.fleet;

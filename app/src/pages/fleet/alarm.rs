@@ -1,4 +1,4 @@
-//! What broke while the page is open. It lies over the page and not in it, so that nothing moves that somebody reads.
+//! Ensembles whose health has worsened since the page loaded. The bar overlays the page, so the content doesn't shift.
 
 use leptos::prelude::*;
 use menagerie_routes as routes;
@@ -9,10 +9,10 @@ use crate::{
     ui::{Age, Badge, Shape, drawn},
 };
 
-/// So many are named; the others are counted.
+/// Ensembles beyond this number are only counted.
 const NAMED: usize = 3;
 
-/// The bar; nothing as long as nothing breaks.
+/// The bar. Renders nothing until an ensemble's health worsens.
 #[component]
 pub fn Alarm(shown: Shown, again: Callback<()>) -> impl IntoView {
     let w = &words().fleet;

@@ -1,4 +1,4 @@
-//! No rows: no cluster, no answer, no ensemble, or none that matches. These are different things and look different.
+//! The fleet's empty states, one for each cause: no role, no clusters, an unreachable cluster, no ensembles or no matches.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Empty, IconName, erased},
 };
 
-/// Says why there is no row, and the way on.
+/// Explains why there are no rows, and offers the next step.
 #[component]
 pub fn NothingShown(page: FleetPage, query: FleetQuery) -> impl IntoView {
     let w = &words().fleet;
@@ -52,12 +52,12 @@ fn empty(icon: IconName, title: &'static str, why: String, ways: Option<AnyView>
     erased(view! { <Empty icon title why nostrip:children=children/> })
 }
 
-/// Each an address and its text.
+/// Renders `(URL, label)` pairs as buttons.
 fn links(links: impl IntoIterator<Item = (String, String)>) -> AnyView {
     erased(links.into_iter().map(|(href, text)| view! { <a class="btn" href=href>{text}</a> }).collect_view())
 }
 
-/// The first ensemble by one click, or by the form.
+/// Offers to create the first ensemble, with one click or through the form.
 #[component]
 fn First() -> impl IntoView {
     let w = &words().fleet;

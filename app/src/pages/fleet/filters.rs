@@ -1,4 +1,4 @@
-//! Search and filters. All of it is addresses and one form, so it works without scripts and can be bookmarked.
+//! Search and filters. They are links and a single form, so they work without scripts and can be bookmarked.
 
 use leptos::prelude::*;
 use leptos_router::{NavigateOptions, hooks::use_navigate};
@@ -17,7 +17,6 @@ use crate::{
 
 type Pick = fn(&mut FleetQuery) -> &mut String;
 
-/// The row of filters.
 #[component]
 pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -> impl IntoView {
     let w = &words().fleet;
@@ -59,7 +58,8 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
     }
 }
 
-/// The list follows what is typed. The way back leads to the list as it was before the first letter.
+/// Returns a function that navigates to a search's results. Only the first search adds a history entry, so Back returns to the list as it
+/// was before typing.
 fn searching(shown: FleetQuery) -> impl Fn(String) + Clone + 'static {
     let navigate = use_navigate();
     move |q: String| {
@@ -68,7 +68,7 @@ fn searching(shown: FleetQuery) -> impl Fn(String) + Clone + 'static {
     }
 }
 
-/// Somebody who goes back finds the field as it was, too. What is being typed is in the address already, or comes there next.
+/// Updates the search field when the URL changes, for example after Back. Text being typed is already in the URL, or is about to be.
 fn follow_address(field: NodeRef<leptos::html::Input>) {
     let query = use_query::<FleetQuery>();
     let put = move |q: &String, _: Option<&String>, _: Option<()>| {
@@ -79,7 +79,7 @@ fn follow_address(field: NodeRef<leptos::html::Input>) {
     Effect::watch(move || query.with(|query| query.q.clone()), put, false);
 }
 
-/// What else the address says, kept when something is searched.
+/// Hidden inputs that preserve the other query parameters when a search is submitted.
 #[component]
 fn Kept(query: FleetQuery) -> impl IntoView {
     let fields = [

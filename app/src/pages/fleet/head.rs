@@ -1,4 +1,4 @@
-//! The first sentence: the worst thing in the fleet, and what could not be seen.
+//! The headline: the fleet's most severe problem, and anything that couldn't be read.
 
 use leptos::prelude::*;
 use menagerie_model::action::create::CreateForm;
@@ -11,7 +11,6 @@ use crate::{
     ui::{Icon, IconName, drawn},
 };
 
-/// The title row.
 #[component]
 pub fn Title(head: Memo<Head>, can_create: bool) -> impl IntoView {
     let w = &words().fleet;

@@ -1,4 +1,4 @@
-//! One ensemble in the table. A change swaps text in place; the row itself never moves.
+//! An ensemble's row in the table. Updates replace its text in place, and never move it.
 
 use leptos::{
     either::{Either, EitherOf3},
@@ -15,15 +15,14 @@ use crate::{
     ui::{Age, Badge, Dash, Number, Shape, drawn, remembered},
 };
 
-/// The row.
 #[component]
 pub fn RowView(row: Row, head: RwSignal<Head>) -> impl IntoView {
     let live = use_live();
     let made = head.with_untracked(|h| h.now);
-    // What is wrong from now on is said within the height that the row has, so that no row below moves.
+    // A row that starts without problems shows later ones within its current height, so the rows below don't shift.
     let calm = row.row.with_untracked(|row| !row.needs_attention());
-    // One memo of this row's own, and nothing of the whole page beside it: while another page of rows loads, this one is still drawn but its
-    // signals are gone, so nothing that lives longer may wake it.
+    // Read everything through one memo that this row owns. While another page of rows loads, this row is still rendered but its signals are
+    // disposed, so no longer-lived signal may trigger it.
     let shown = remembered(move || {
         let shown = row.row.get();
         let shown = if let Some(since) = live.lost() { shown.unknown_since(since) } else { shown };
@@ -72,7 +71,7 @@ const fn margin_tone(health: Health) -> Option<&'static str> {
     }
 }
 
-/// How many losses it survives, or how many voters are missing.
+/// Renders how many failures the ensemble tolerates or, without a quorum, how many more voters it needs.
 fn margin(row: &FleetRow) -> impl IntoView + use<> {
     let w = &words().fleet;
     match (row.health, row.survives) {

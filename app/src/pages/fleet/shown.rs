@@ -1,5 +1,5 @@
-//! What the fleet page shows, as signals: each row for itself, so that a change redraws its own row and nothing moves. Rows that appear
-//! elsewhere are counted, rows that vanish are marked; both wait for the reader to sort again.
+//! The fleet page's reactive state. Each row has its own signal, so an update renders only that row and nothing moves. New rows are only
+//! counted, and removed rows only marked, until the user sorts again.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use menagerie_model::{
 
 use crate::{i18n::words, state::Announcer};
 
-/// What stands above the rows.
+/// The totals shown above the table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Head {
     pub tally: Tally,
@@ -22,7 +22,7 @@ pub struct Head {
     pub now: Timestamp,
 }
 
-/// One row; `gone` once the server no longer names it.
+/// One row's signals. `is_gone` is set once the server stops listing it.
 #[derive(Clone, Copy)]
 pub struct Row {
     pub row: RwSignal<FleetRow>,
@@ -35,15 +35,14 @@ pub struct Shown {
     pub head: RwSignal<Head>,
     /// Rows in the order in which they were first shown.
     pub rows: Arc<Vec<(EnsembleName, Row)>>,
-    /// Rows that would be here if it were sorted again.
+    /// The number of rows that sorting again would add.
     pub fresh: RwSignal<u32>,
-    /// Ensembles that got worse since the page was made, the newest last.
+    /// Ensembles whose health has worsened since the page loaded, newest last.
     pub broken: RwSignal<Vec<FleetRow>>,
     made: Timestamp,
 }
 
 impl Shown {
-    /// What a page brought.
     pub fn new(page: &FleetPage) -> Self {
         let row = |row: &FleetRow| (row.name.clone(), Row { row: RwSignal::new(row.clone()), gone: RwSignal::new(false) });
         Self {
@@ -55,7 +54,7 @@ impl Shown {
         }
     }
 
-    /// Takes over what the stream says.
+    /// Applies an update from the event stream.
     pub fn take(&self, news: News<FleetNews>, announcer: Announcer) {
         let News::Page(page) = news else { return };
         match *page {
@@ -97,7 +96,7 @@ impl Shown {
     }
 }
 
-/// What got worse, once this row is as it is; nothing where that changes nothing.
+/// Returns the list of worsened ensembles after an update to `row`, or `None` if the update doesn't affect it.
 fn news(broken: &[FleetRow], row: &FleetRow, was: Option<Health>, made: Timestamp) -> Option<Vec<FleetRow>> {
     let is_known = broken.iter().any(|known| known.name == row.name);
     let is_worse = row.since >= made && was.is_none_or(|was| row.health < was);

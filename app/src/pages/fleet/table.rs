@@ -1,4 +1,4 @@
-//! The table of the fleet, its groups and its foot.
+//! The fleet table, with its row groups and footer.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -16,7 +16,6 @@ use crate::{
     ui::{Pager, drawn},
 };
 
-/// The table.
 #[component]
 pub fn Table(shown: Shown, query: FleetQuery, page: u32, again: Callback<()>) -> impl IntoView {
     let w = &words().fleet;
@@ -35,7 +34,7 @@ pub fn Table(shown: Shown, query: FleetQuery, page: u32, again: Callback<()>) ->
     }
 }
 
-/// By health, rows stand in groups; by anything else in one without a title.
+/// Splits the rows into titled groups when sorting by health. Any other order has a single untitled group.
 fn groups(shown: &Shown, query: &FleetQuery) -> Vec<(Option<String>, Vec<Row>)> {
     let w = &words().fleet;
     if Sort::from_key(&query.sort) != Sort::Health {
@@ -91,7 +90,7 @@ fn SortedBy(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoView
     let wanted = if current { turned } else { natural };
     let (sort_key, dir_key) = if sort == Sort::Health && wanted == "asc" { ("", "") } else { (sort.key(), wanted) };
     let other = FleetQuery { sort: sort_key.into(), dir: dir_key.into(), page: String::new(), ..query.clone() };
-    // The worst is the most of what this column tells, so worst first reads as descending.
+    // The health column measures severity, so worst first is announced as descending.
     let falls = (dir == "desc") != (sort == Sort::Health);
     let aria = current.then_some(if falls { "descending" } else { "ascending" });
     view! {

@@ -1,4 +1,4 @@
-//! Ensembles counted by health; each tile filters by it.
+//! Tiles that count ensembles by health. Each one links to the matching filter.
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
@@ -14,7 +14,6 @@ use crate::{
     ui::{Badge, Mark, Shape, drawn},
 };
 
-/// The row of counts.
 #[component]
 pub fn Tiles(head: Memo<Head>, query: FleetQuery) -> impl IntoView {
     drawn(move || tiles(&head.get().tally, &query))

@@ -1,4 +1,4 @@
-//! Which entries are shown.
+//! The log filters.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -9,7 +9,6 @@ use menagerie_routes as routes;
 
 use crate::i18n::words;
 
-/// The form.
 #[component]
 pub fn Filters(name: EnsembleName, pods: Vec<String>, query: LogQuery) -> impl IntoView {
     let w = &words().logs;

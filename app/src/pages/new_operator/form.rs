@@ -1,4 +1,4 @@
-//! The fields of a new operator, each with what is wrong with it.
+//! The fields of a new operator, each with its validation error.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,6 @@ use crate::{
     ui::{Field, Mark, Panel, Shape},
 };
 
-/// All fields.
 #[component]
 pub fn FormFields(page: OperatorPage) -> impl IntoView {
     let (w, label) = (&words().operator, words().problem.field);

@@ -1,4 +1,4 @@
-//! Who asked and why, and what clients felt.
+//! Details of the operation's request, and its impact on clients.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::audit::AuditQuery;
@@ -11,7 +11,7 @@ use crate::{
     ui::{Ago, Dash, Panel, drawn},
 };
 
-/// The panels beside the steps.
+/// The panels next to the steps.
 #[component]
 pub fn Facts(shown: Shown) -> impl IntoView {
     let w = &words().operation;

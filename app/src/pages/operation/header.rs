@@ -1,4 +1,4 @@
-//! The title row, and what may be asked of the operation: plain forms, carried out between two steps.
+//! The page header, with plain forms that pause, continue or abort the operation. These requests take effect between steps.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -14,7 +14,6 @@ use crate::{
     ui::{Icon, IconName, drawn},
 };
 
-/// The row.
 #[component]
 pub fn Header(shown: Shown) -> impl IntoView {
     let w = &words().operation;
@@ -39,7 +38,7 @@ pub fn Header(shown: Shown) -> impl IntoView {
     })
 }
 
-/// What may still be asked.
+/// Returns the control requests that are still possible.
 const fn wishes(state: OperationState, asked: Option<OperationWish>) -> &'static [OperationWish] {
     match (state, asked) {
         (OperationState::Queued | OperationState::Running, None) => &[OperationWish::Pause, OperationWish::Abort],

@@ -1,4 +1,5 @@
-//! The steps: done ones with their evidence, the running one with each condition it waits for, the others with what they will do.
+//! The operation's steps. Finished steps show their evidence, the running step the conditions that it waits for, and pending steps what
+//! they will do.
 
 mod evidence;
 
@@ -18,7 +19,6 @@ use crate::{
     ui::{Icon, IconName, Panel, SoFar, drawn},
 };
 
-/// The list of steps.
 #[component]
 pub fn Steps(shown: Shown) -> impl IntoView {
     let w = &words().operation;

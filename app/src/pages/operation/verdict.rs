@@ -1,4 +1,4 @@
-//! What the operation waits for, or where it stopped; what that means for the quorum; the members as they are now.
+//! The operation's verdict: what it is waiting for or where it stopped, the effect on the quorum, and the members' current state.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -14,7 +14,6 @@ use crate::{
     ui::{Shape, drawn},
 };
 
-/// The panel.
 #[component]
 pub fn Verdict(shown: Shown) -> impl IntoView {
     let w = &words().operation;
@@ -44,7 +43,7 @@ pub fn Verdict(shown: Shown) -> impl IntoView {
     })
 }
 
-/// What its operator does not do while the operation waits for it.
+/// Returns the operator problem that keeps a running operation waiting, if there is one.
 fn idle(page: &OperationPage) -> Option<&OwnerTrouble> {
     let findings = page.status.as_ref().filter(|_| page.operation.row.state == OperationState::Running)?.findings.iter();
     findings

@@ -10,7 +10,7 @@ use crate::{
     ui::{Ago, SoFar},
 };
 
-/// The row; a change swaps text in place.
+/// The row. Updates replace its text in place.
 #[component]
 pub fn Line(row: RwSignal<OperationRow>, now: Timestamp) -> impl IntoView {
     move || cells(row.get(), now)
@@ -37,7 +37,6 @@ fn cells(row: OperationRow, now: Timestamp) -> impl IntoView {
     }
 }
 
-/// The header.
 #[component]
 pub fn Columns() -> impl IntoView {
     let c = &words().operation.column;

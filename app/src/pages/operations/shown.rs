@@ -1,4 +1,4 @@
-//! What the list shows, as signals: each row for itself. Rows that came since are counted; they wait for the reader.
+//! The list's reactive state, with one signal per row. New rows are only counted until the user refreshes.
 
 use std::sync::Arc;
 
@@ -13,17 +13,16 @@ use menagerie_model::{
 pub struct Shown {
     /// Rows in the order in which they were first shown.
     pub rows: Arc<Vec<RwSignal<OperationRow>>>,
-    /// Rows that would come or go if the list were made again.
+    /// The number of rows that a refresh would add or remove.
     pub fresh: RwSignal<u32>,
 }
 
 impl Shown {
-    /// What a page brought.
     pub fn new(page: &OperationsPage) -> Self {
         Self { rows: Arc::new(page.rows.iter().cloned().map(RwSignal::new).collect()), fresh: RwSignal::new(0) }
     }
 
-    /// Takes over what the stream says. A row that the filter no longer lets through keeps its last state and counts as a change.
+    /// Applies an update from the event stream. A row that no longer matches the filter keeps its last state and counts as a change.
     pub fn take(&self, news: News<OperationsPage>) {
         let News::Page(page) = news else { return };
         let listed = |known: &RwSignal<OperationRow>| known.with_untracked(|known| page.rows.iter().any(|row| row.id == known.id));

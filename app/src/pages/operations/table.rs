@@ -1,4 +1,4 @@
-//! The table of operations and its foot; what came since waits there.
+//! The table of operations. Its footer offers a refresh when the list has changed.
 
 use leptos::prelude::*;
 use menagerie_model::operation::page::{OperationQuery, OperationsPage};
@@ -10,10 +10,9 @@ use super::{
 };
 use crate::{i18n::words, ui::Pager};
 
-/// Rows on one page, as the server cuts them.
+/// Must match the server's page size.
 const PAGE: u32 = 50;
 
-/// The table.
 #[component]
 pub fn Table(page: OperationsPage, shown: Shown, query: OperationQuery, again: Callback<()>) -> impl IntoView {
     let w = &words().operation;
@@ -36,7 +35,7 @@ pub fn Table(page: OperationsPage, shown: Shown, query: OperationQuery, again: C
     }
 }
 
-/// Operations that came or went since: they wait until someone asks.
+/// A link that refreshes the list, with the number of operations added or removed since it loaded.
 #[component]
 pub fn New(shown: Shown, query: OperationQuery, again: Callback<()>) -> impl IntoView {
     let href = routes::operations(&query).to_string();

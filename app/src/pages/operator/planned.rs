@@ -1,4 +1,4 @@
-//! What a change of an operator means, what it writes, and the fields that it takes away on the way.
+//! The plan of a change to an operator: its effect, its writes and the fields that it removes.
 
 use leptos::prelude::*;
 use menagerie_model::package::operator::{OperatorPlan, OwnField};
@@ -8,7 +8,7 @@ use crate::{
     ui::{Note, Panel, Shape},
 };
 
-/// The plan, with the form below that asks for it.
+/// The plan, followed by the confirmation form in `children`.
 #[component]
 pub fn Planned(plan: OperatorPlan, children: Children) -> impl IntoView {
     let w = words();
@@ -42,7 +42,7 @@ pub fn Planned(plan: OperatorPlan, children: Children) -> impl IntoView {
     }
 }
 
-/// What it has over its baseline; nothing where that is nothing.
+/// The fields that the operator sets on top of its baseline. Renders nothing if there are none.
 #[component]
 fn Own(own: Vec<OwnField>) -> impl IntoView {
     let w = &words().operator;

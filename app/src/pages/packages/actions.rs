@@ -1,4 +1,4 @@
-//! What the platform was asked to do to ensembles, also when it has collected it since.
+//! The history of OpenSaola's actions on ensembles, including those that it has since garbage-collected.
 
 use leptos::prelude::*;
 use menagerie_model::package::ActionRow;
@@ -6,7 +6,7 @@ use menagerie_routes as routes;
 
 use crate::i18n::words;
 
-/// Their table; nothing where there were none.
+/// The table. Renders nothing if there are no actions.
 #[component]
 pub fn Actions(actions: Vec<ActionRow>) -> impl IntoView {
     let w = &words().package;

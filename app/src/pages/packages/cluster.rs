@@ -1,4 +1,4 @@
-//! The packages of one cluster, and what else the platform runs there.
+//! One cluster's OpenSaola packages, operators and actions.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -13,7 +13,6 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// Its panel.
 #[component]
 pub fn Cluster(cluster: ClusterPackages) -> impl IntoView {
     let w = &words().package;

@@ -1,4 +1,4 @@
-//! The operators that the platform runs in a cluster, with what can be done about each.
+//! The operators that OpenSaola runs in a cluster, with their actions.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::package::{OperatorRow, operator::OperatorDeed};
@@ -9,7 +9,6 @@ use crate::{
     ui::{Badge, Shape},
 };
 
-/// Their table.
 #[component]
 pub fn Operators(cluster: String, operators: Vec<OperatorRow>, can_manage: bool) -> impl IntoView {
     let w = &words().package;

@@ -1,4 +1,4 @@
-//! One package.
+//! A row of the package table.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,14 +12,13 @@ use crate::{
     ui::{Badge, Shape},
 };
 
-/// Its row.
 #[component]
 pub fn Row(cluster: String, package: PackageRow, can_manage: bool, another_serves: bool) -> impl IntoView {
     let w = &words().package;
     let state = package.state;
     let means = match &package.threatens {
         Some(good) => (w.threatens)(good),
-        // Then nothing was lost by its install.
+        // Another package is enabled, so the failed install did no damage.
         None if state == PackageState::Failed && another_serves => String::new(),
         None => (w.means)(state).to_owned(),
     };

@@ -1,11 +1,11 @@
-//! What a change of the pod template brings about, and what cannot be changed.
+//! Notes on the effects of changing the pod template, and on what can't be changed.
 
 use leptos::prelude::*;
 use menagerie_model::action::pod_template::{PodObject, PresentVolume};
 
 use crate::{i18n::words, ui::Panel};
 
-/// Beside the form.
+/// The panels next to the form.
 #[component]
 pub fn Facts(object: Option<PodObject>, volume: PresentVolume) -> impl IntoView {
     let w = &words().pod_template;

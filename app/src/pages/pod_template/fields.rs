@@ -1,4 +1,4 @@
-//! The fields of the form, each with its value, what it is for, and what is wrong with it.
+//! The form's fields, each with its value, hint and validation error.
 
 use leptos::prelude::*;
 use menagerie_model::action::{
@@ -17,10 +17,9 @@ const RESOURCES: [PodKey; 3] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb];
 const PLACING: [PodKey; 3] = [PodKey::NodeSelector, PodKey::Tolerations, PodKey::AntiAffinity];
 const MARKS: [PodKey; 2] = [PodKey::Labels, PodKey::Annotations];
 const LOG: [PodKey; 1] = [PodKey::LogLevel];
-/// Lines of a field that can have many.
+/// The height of a multi-line field.
 const ROWS: u8 = 4;
 
-/// All fields.
 #[component]
 pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let w = &words().pod_template;
@@ -42,7 +41,7 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     }
 }
 
-/// A field with what was typed, else with the value as it stands. What cannot be changed cannot be typed.
+/// Renders a field with the entered value, or else the current one. It is disabled if it can't be changed.
 fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let w = &words().pod_template;
     let present: &PresentPod = page.fields.iter().find(|field| field.key == key)?;
@@ -60,7 +59,7 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     })
 }
 
-/// The words to choose from, and the present one where it is none of them.
+/// Returns the options as choices, preceded by the current value if that isn't one of them.
 fn choices(key: PodKey, known: &[&'static str], stands: &str) -> Vec<Choice> {
     let present = Some(stands).filter(|stands| !known.contains(stands));
     let choice = |word: &str| Choice { value: word.to_owned(), label: (words().pod_template.choice)(key, word) };

@@ -1,4 +1,4 @@
-//! What a check found: every fault at its file, what the package is, and what it would take away.
+//! A package's validation report: its errors by file, its contents, and what it would replace.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -12,7 +12,6 @@ use crate::{
     ui::{Note, Panel, Shape},
 };
 
-/// The answer.
 #[component]
 pub fn Found(check: PackageCheck) -> impl IntoView {
     let w = &words().publish;
@@ -56,7 +55,7 @@ fn Facts(check: PackageCheck) -> impl IntoView {
     let definitions = (!check.definitions.is_empty()).then(|| {
         view! { <dt>{w.definitions}</dt><dd><span class="mono">{check.definitions.join(", ")}</span>" "<span class="soft">{w.definitions_so}</span></dd> }
     });
-    // What is not sent replaces nothing.
+    // An invalid package isn't published, so it replaces nothing.
     let replaces = check.faults.is_empty().then(|| {
         let replaced = match check.replaces {
             Some(replaced) => Either::Left(view! { <Gone replaced/> }),

@@ -1,4 +1,4 @@
-//! Which member: all of them, of which those that serve can be chosen only where data differs.
+//! The choice of the member to replace. A serving member can be selected only if the members' data differs.
 
 use leptos::prelude::*;
 use menagerie_model::{EnsemblePage, Member, action::ActionKind};
@@ -12,7 +12,6 @@ use crate::{
     ui::{Loaded, Panel},
 };
 
-/// The choice.
 #[component]
 pub fn MemberChoice() -> impl IntoView {
     let name = use_ensemble_name();
@@ -51,7 +50,6 @@ fn Members(page: EnsemblePage) -> impl IntoView {
     }
 }
 
-/// One member: a radio card.
 #[component]
 fn One(member: Member, open: bool, chosen: bool) -> impl IntoView {
     let so = (words().replace.member)(&member);

@@ -1,4 +1,4 @@
-//! Who restarts the members: the ways that there are, each with its limits, and why one would do nothing.
+//! The restart methods, each with its limitations or the reason why it would have no effect.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -13,7 +13,7 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The choice; where there is only one way it is not asked.
+/// The choice of method. Renders nothing if there is only one.
 #[component]
 pub fn Ways(name: EnsembleName, driver: DriverKind, by: RestartBy, ways: Vec<RestartWay>) -> impl IntoView {
     let w = &words().restart;
@@ -38,7 +38,7 @@ pub fn Ways(name: EnsembleName, driver: DriverKind, by: RestartBy, ways: Vec<Res
     })
 }
 
-/// What a way is called, and its limits.
+/// Returns a method's name and limitations.
 fn named(by: RestartBy, driver: DriverKind) -> (&'static str, &'static str) {
     let w = &words().restart;
     match by {
@@ -48,7 +48,6 @@ fn named(by: RestartBy, driver: DriverKind) -> (&'static str, &'static str) {
     }
 }
 
-/// One way: a radio card.
 #[component]
 fn Way(way: RestartWay, driver: DriverKind, chosen: RestartBy) -> impl IntoView {
     let w = &words().restart;

@@ -1,4 +1,4 @@
-//! Which size: the sizes on offer with what each survives.
+//! The available sizes, with the failures that each tolerates.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -20,7 +20,7 @@ use crate::{
     ui::{Loaded, Note, Panel, Shape},
 };
 
-/// The choice; what was typed instead of a number is answered above it.
+/// The choice of size, below an error if `input` is neither empty nor a valid size.
 #[component]
 pub fn SizeChoice(typed: String) -> impl IntoView {
     let name = use_ensemble_name();
@@ -69,7 +69,7 @@ fn Sizes(page: EnsemblePage, typed: String) -> impl IntoView {
     }
 }
 
-/// One size: a radio card with its strip.
+/// A size's radio button and quorum bar.
 #[component]
 fn Size(size: u16, now: u16) -> impl IntoView {
     let w = &words().plan;

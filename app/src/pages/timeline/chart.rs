@@ -1,4 +1,4 @@
-//! A chart for each metric that members tell: the highest member, the others below it, and the day before.
+//! A chart for each metric that the members report, with lines for the highest value, each member and the previous day.
 
 use leptos::prelude::*;
 use menagerie_i18n::{time::Span, timeline::quantity};
@@ -53,7 +53,7 @@ fn chart(shown: Shown, page: &TimelinePage, metric: Metric) -> Option<impl IntoV
     })
 }
 
-/// The highest value at the cursor, or else of the whole range, and whose it is.
+/// Renders the highest value at the cursor with its member or, without a cursor, the peak of the whole range.
 fn highest(series: &Series, metric: Metric, cursor: Option<usize>) -> Option<impl IntoView + use<>> {
     let w = &words().timeline;
     let points = cursor.map_or(0..series.points, |point| point..point + 1);

@@ -1,4 +1,4 @@
-//! The range, and the time to go back to.
+//! Controls that select the range and a point in time.
 
 use leptos::prelude::*;
 use menagerie_model::{

@@ -1,4 +1,4 @@
-//! Things that happened. The time of each leads back to it.
+//! The list of events. Each timestamp links to the state at that time.
 
 use leptos::prelude::*;
 use menagerie_model::{

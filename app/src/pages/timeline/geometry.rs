@@ -1,6 +1,6 @@
-//! Charts as SVG paths, in a box that is one wide for each point and 100 high.
+//! SVG paths for charts, in a view box that is one unit wide per point and 100 units high.
 
-/// Steps from left to right. Nothing is drawn across a gap.
+/// Builds a step line from left to right, with gaps where values are missing.
 pub fn steps(values: &[Option<u32>], top: u32) -> String {
     let (mut path, mut is_open) = (String::new(), false);
     for (from, to, value) in runs(values) {
@@ -13,12 +13,12 @@ pub fn steps(values: &[Option<u32>], top: u32) -> String {
     path
 }
 
-/// A level line wherever that is the value.
+/// Builds a horizontal bar for each run of values equal to `target`.
 pub fn bars(values: &[Option<u32>], wanted: u32) -> String {
     runs(values).filter(|run| run.2 == Some(wanted)).map(|(from, to, _)| format!("M{from} 50H{to}")).collect()
 }
 
-/// A round number above a value.
+/// Returns a round number above `peak`.
 pub fn top(peak: u32) -> u32 {
     let unit = 10_u32.pow(peak.max(1).ilog10());
     (peak / unit + 1).saturating_mul(unit)

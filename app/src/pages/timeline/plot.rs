@@ -1,11 +1,12 @@
-//! Paths over the page's time. The cursor follows the pointer, and a click goes back to its time; by keyboard the field for the time does that.
+//! A plot over the page's time range. The cursor follows the pointer, and a click selects its time. Keyboard users have the time field for
+//! that.
 
 use leptos::{ev::MouseEvent, prelude::*, web_sys::Element};
 use menagerie_model::timestamp::DAY;
 
 use super::Shown;
 
-/// `paths` are classes with their data.
+/// The plot. `paths` holds pairs of CSS class and SVG path data.
 #[component]
 pub(super) fn Plot(shown: Shown, label: String, paths: Vec<(&'static str, String)>) -> impl IntoView {
     let (points, at) = shown.page.with_value(|page| (page.series.points, page.then.as_ref().map(|then| then.at)));
@@ -27,7 +28,7 @@ pub(super) fn Plot(shown: Shown, label: String, paths: Vec<(&'static str, String
     }
 }
 
-/// Times below a plot, which part it into so many pieces.
+/// The time labels below a plot, which divide it into equal intervals.
 #[component]
 pub(super) fn Axis(shown: Shown, pieces: usize) -> impl IntoView {
     let label = |piece| {

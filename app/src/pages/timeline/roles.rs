@@ -1,4 +1,4 @@
-//! A lane for each member: when it led, followed, and was out.
+//! A lane for each member that shows its role over time.
 
 use leptos::prelude::*;
 use menagerie_model::ensemble::series::{Line, Metric, ROLES};
@@ -30,7 +30,6 @@ pub(super) fn Roles(shown: Shown) -> impl IntoView {
     }
 }
 
-/// What a kind of line means.
 pub(super) fn key(class: &'static str, label: &'static str) -> impl IntoView {
     view! { <span class="key"><svg viewBox="0 0 18 14" aria-hidden="true"><path class=class d="M0 7H18"/></svg>{label}</span> }
 }

@@ -1,4 +1,4 @@
-//! The ensemble as it was at the chosen time, and what changed before.
+//! The ensemble's state at the selected time, and the changes that preceded it.
 
 use leptos::prelude::*;
 use menagerie_i18n::timeline::quantity;

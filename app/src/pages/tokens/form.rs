@@ -1,4 +1,4 @@
-//! The form that makes a token. What was typed comes back in the address when it is refused.
+//! The form that creates a token. Rejected input comes back in the URL.
 
 use leptos::prelude::*;
 use menagerie_model::access::{AccountId, Binding, TokenForm, least_of};
@@ -11,14 +11,14 @@ use crate::{
     ui::{Choice, Field},
 };
 
-/// The form; for whom it is can be chosen by those who may make tokens for programs.
+/// The form. Users who may create tokens for service accounts can also choose the account.
 #[component]
 pub fn New(services: Vec<(AccountId, String)>, own: Vec<Binding>, scopes: Vec<String>) -> impl IntoView {
     let w = words();
     let t = &w.access.token_page;
     let typed = use_query::<TokenForm>().get_untracked();
     let first = own.first();
-    // A token begins with the least that is of use.
+    // Default to the least privileged role that is useful.
     let role = or(typed.role, least_of(&own).key());
     let scope = or(typed.scope, &first.map_or_else(String::new, |binding| binding.scope.to_string()));
     let account = (!services.is_empty()).then(|| {

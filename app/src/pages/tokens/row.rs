@@ -1,4 +1,4 @@
-//! One token: whose, what it may, when it was used, when it ends.
+//! A row of the token table: account, permissions, last use and expiry.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::time::Span;
@@ -10,10 +10,9 @@ use crate::{
     ui::{Ago, Badge, Shape},
 };
 
-/// Less than this many days to its end is said loudly.
+/// A token that expires in fewer days than this gets a warning.
 const SOON_DAYS: i64 = 7;
 
-/// The row.
 #[component]
 pub fn Row(token: TokenRow, now: Timestamp) -> impl IntoView {
     let w = words();

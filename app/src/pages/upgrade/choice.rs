@@ -1,4 +1,4 @@
-//! Which version: those on offer, the present one marked, each with what it would mean.
+//! The choice of version: the available versions, with the current one marked, and what changing to each involves.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -18,7 +18,6 @@ use crate::{
     ui::{Loaded, Note, Panel, Shape},
 };
 
-/// The choice.
 #[component]
 pub fn VersionChoice() -> impl IntoView {
     let name = use_ensemble_name();
@@ -62,13 +61,13 @@ fn Versions(page: UpgradePage) -> impl IntoView {
     }
 }
 
-/// The newest that nothing speaks against.
+/// Returns the newest version that is a plain patch or minor upgrade.
 fn proposed(choices: &[UpgradeChoice]) -> Option<String> {
     let is_plain = |choice: &&UpgradeChoice| matches!(choice.change, VersionChange::Patch | VersionChange::Minor);
     choices.iter().find(is_plain).map(|choice| choice.version.clone())
 }
 
-/// One version: a radio card with what it means. One that is blocked may still be planned: its plan says why. The present one has none.
+/// Renders a version's radio button. A blocked version can still be selected, because its plan gives the reason. The current version can't.
 fn pick(choice: UpgradeChoice, proposed: Option<&str>) -> impl IntoView + use<> {
     let w = &words().upgrade;
     let is_now = choice.change == VersionChange::SameImage;

@@ -1,4 +1,4 @@
-//! What stands at and below a znode that is changed with everything: how much it is, and the first paths.
+//! The subtree that a recursive change affects: its size and first paths.
 
 use leptos::prelude::*;
 use menagerie_model::znode::{
@@ -8,7 +8,6 @@ use menagerie_model::znode::{
 
 use crate::{i18n::words, ui::Panel};
 
-/// The panel.
 #[component]
 pub fn BelowPanel(below: Below, deed: ZnodeDeed) -> impl IntoView {
     let w = &words().znode_change;

@@ -1,4 +1,4 @@
-//! Somebody else wrote while this was being edited: what they changed, what saving would change now, and both at once where that is possible.
+//! An edit conflict: what the other writer changed, what saving would change now, and a merge of both if there is one.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -16,7 +16,6 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// The panel.
 #[component]
 pub fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     let w = &words().znode_change;
@@ -33,7 +32,7 @@ pub fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView
     let action = routes::znode_change(&page.ensemble, page.deed, &page.path.to_string()).to_string();
     let form = page.form;
     let merge = conflict.merged.map(|merged| {
-        // What was merged is sent as it is: whether two changes of JSON are one is checked like anything that is typed.
+        // The merged data is submitted unchanged. The server checks that merged JSON is valid, as it does for any other input.
         let written = if form.written() == Written::Json { Written::Json } else { Written::Text };
         let unseen = [
             ("path", form.path.clone()),

@@ -1,4 +1,4 @@
-//! The fields of each change. What a person does not type goes along unseen: the version that they saw, and what they began with.
+//! The form fields of each kind of change. Hidden fields carry the version and the data that the user started from.
 
 use leptos::{either::EitherOf7, prelude::*};
 use menagerie_model::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Choice, Field},
 };
 
-/// The fields.
 #[component]
 pub fn Fields(page: ZnodeChangePage, wrong: Wrong) -> impl IntoView {
     let w = &words().znode_change;

@@ -1,4 +1,4 @@
-//! What a search found, in the order of the tree.
+//! The search hits, in tree order.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -15,7 +15,6 @@ use crate::{
     ui::{Ago, Empty, IconName, drawn},
 };
 
-/// The table.
 #[component]
 pub fn Hits(found: RwSignal<FindPage>) -> impl IntoView {
     let w = &words().znode_search;

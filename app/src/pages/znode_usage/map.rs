@@ -1,4 +1,5 @@
-//! The treemap. Its tiles are placed in per cent, so that their text keeps its size at any width. The table says the same to keyboards and screen readers.
+//! The treemap. Tiles are positioned in percentages, so their text keeps its size at any width. Keyboard and screen reader users get the
+//! same data from the table.
 
 use leptos::prelude::*;
 use menagerie_model::znode::{usage::Measure, usage_page::UsagePage, visible};
@@ -10,7 +11,7 @@ use super::{
 };
 use crate::i18n::words;
 
-/// Between its shape on a desk and on a phone.
+/// An aspect ratio between the treemap's shapes on a desktop and on a phone.
 const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 1.6, height: 1.0 };
 
 struct Label {
@@ -20,7 +21,7 @@ struct Label {
     href: Option<String>,
 }
 
-/// The map, where anything has a size.
+/// The treemap. Renders nothing if all sizes are zero.
 #[component]
 pub fn Treemap(page: UsagePage, by: Measure) -> impl IntoView {
     let branches = page.now.branches.iter().map(|branch| {
@@ -30,7 +31,7 @@ pub fn Treemap(page: UsagePage, by: Measure) -> impl IntoView {
             Label { name: visible(branch.path.name()), size: size(by, branch), growth, href: Some(way_into(&page.ensemble, branch, by)) },
         )
     });
-    // The children of a tree are no sum of those of its branches.
+    // A znode's child count isn't the sum of its branches' child counts, so that measure has no remainder.
     let rest = (!page.now.names_all() && by != Measure::Children).then(|| {
         let rest = by.of(&page.now.total).saturating_sub(page.now.branches.iter().map(|branch| by.of(branch)).sum());
         (rest, Label { name: words().znode_usage.rest.into(), size: amount(by, rest), growth: None, href: None })

@@ -1,4 +1,4 @@
-//! The branches in figures, and how these came about.
+//! The table of branch sizes, with a note on how they were measured.
 
 use leptos::prelude::*;
 use menagerie_model::znode::{
@@ -10,11 +10,10 @@ use menagerie_model::znode::{
 use super::{change, size, way_into};
 use crate::i18n::words;
 
-/// The table.
 #[component]
 pub fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
     let w = &words().znode_usage;
-    // On a phone the chosen measure is the only one.
+    // Phones show only the selected measure.
     let class = |measure| if measure == by { "n" } else { "n other" };
     let row = |branch: &Branch, name: AnyView| {
         let sizes = Measure::ALL.map(|measure| view! { <td class=class(measure)>{size(measure, branch)}</td> });

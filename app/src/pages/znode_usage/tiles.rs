@@ -1,4 +1,5 @@
-//! The squarified treemap of Bruls, Huizing and van Wijk: a row along the shorter side takes tiles as long as that makes them more like squares. Pure.
+//! The squarified treemap layout of Bruls, Huizing and van Wijk: tiles are added to a row along the shorter side as long as that makes them
+//! more square. It has no side effects.
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -9,7 +10,7 @@ pub struct Tile {
     pub height: f64,
 }
 
-/// One tile for each size, which together fill the area. Sizes are above zero, and best come largest first.
+/// Divides `free` into one tile per size. Sizes must be positive, and give the best result in descending order.
 pub fn tiles(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
     let mut tiles = Vec::with_capacity(sizes.len());
     while !sizes.is_empty() {
@@ -29,7 +30,7 @@ pub fn tiles(mut sizes: &[f64], mut free: Tile) -> Vec<Tile> {
 }
 
 impl Tile {
-    /// Takes so much from its left side, or from its top.
+    /// Cuts a strip of `length` off the left side or the top, and returns it.
     fn cut(&mut self, length: f64, from_left: bool) -> Self {
         let whole = *self;
         if from_left {

@@ -1,4 +1,4 @@
-//! Who may do what to the selected znode by its ACL, and whether that keeps anybody out.
+//! The selected znode's ACL, with a warning if the ensemble doesn't enforce ACLs.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::znode::Acl;
@@ -8,7 +8,6 @@ use crate::{
     ui::{Note, Panel, Shape},
 };
 
-/// The panel.
 #[component]
 pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
     let w = &words().znodes;

@@ -1,4 +1,4 @@
-//! Where in the tree: each part of the path leads to its znode; any path can be typed.
+//! The path bar: a link to each ancestor, and a field that opens any path.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -12,7 +12,6 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The bar.
 #[component]
 pub fn Bar(name: EnsembleName, path: String) -> impl IntoView {
     let w = &words().znodes;

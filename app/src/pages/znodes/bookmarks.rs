@@ -1,4 +1,4 @@
-//! The znodes that a person comes back to, each one click away.
+//! The user's bookmarked znodes.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The row of them, and the way to add the selected znode.
+/// Links to the bookmarks, and a button that adds the selected znode.
 #[component]
 pub fn Bookmarks(name: EnsembleName, here: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
     let w = &words().znodes;

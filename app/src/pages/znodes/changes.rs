@@ -1,4 +1,4 @@
-//! What was changed from here at and below the selected znode, each with its way back.
+//! Changes made through Menagerie to the selected subtree, with buttons that undo them.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Ago, Panel},
 };
 
-/// The panel; nothing where nothing was changed.
+/// The list. Renders nothing if there are no changes.
 #[component]
 pub fn Changes(name: EnsembleName, changes: Vec<ZnodeChanged>, now: Timestamp) -> impl IntoView {
     let w = &words().znode_change;

@@ -1,4 +1,4 @@
-//! The selected znode: what it is, and its data in the form that suits it.
+//! The selected znode's kind, and its data in a suitable format.
 
 use leptos::{
     either::{Either, EitherOf3},
@@ -13,7 +13,6 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The panel.
 #[component]
 pub fn Data(page: ZnodePage, query: ZnodeQuery) -> impl IntoView {
     let w = &words().znodes;

@@ -1,4 +1,4 @@
-//! What can be done to the selected znode; where nothing can, why not.
+//! The actions on the selected znode or, if none is allowed, a link to the reason.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
@@ -12,7 +12,7 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The most frequent one as a button, the rest in a menu.
+/// The most common action as a button, and the others in a menu.
 #[component]
 pub fn Deeds(name: EnsembleName, path: ZnodePath, deeds: Vec<ZnodeDeed>) -> impl IntoView {
     let w = &words().znode_change;

@@ -1,12 +1,12 @@
-//! Who holds an ephemeral znode: the session, its client, the pod that it runs in, and what would go with it. The top byte of a session is the server that created
-//! it.
+//! The owner of an ephemeral znode: its session, client and pod, and the znodes that would disappear with that session. The top byte of a
+//! session ID is the ID of the server that created it.
 
 use leptos::prelude::*;
 use menagerie_model::znode::page::{Held, ZnodePage};
 
 use crate::{i18n::words, ui::Panel};
 
-/// The panel; nothing for a znode that lasts.
+/// The panel. Renders nothing for a persistent znode.
 #[component]
 pub fn Holder(page: ZnodePage) -> impl IntoView {
     let (w, c) = (&words().znodes, &words().clients);

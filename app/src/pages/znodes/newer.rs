@@ -1,4 +1,5 @@
-//! Znodes on the page have changed since they were read. What is on screen stays until somebody asks for the new state: nothing jumps under a reader.
+//! A notice that znodes on the page have changed since they were read. The content stays until the user refreshes it, so nothing moves
+//! while they read.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -11,7 +12,7 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// The notice, while there is something newer.
+/// The notice. Renders nothing while the page is up to date.
 #[component]
 pub fn Newer(page: ZnodePage, heard: RwSignal<Option<ZnodeNews>>, again: Callback<()>) -> impl IntoView {
     let w = &words().znodes;

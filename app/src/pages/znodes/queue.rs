@@ -1,4 +1,4 @@
-//! A lock or an election: who is first, who waits, and since when each is in line.
+//! The queue of a lock or an election: the first contender, those waiting, and when each joined.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -12,7 +12,6 @@ use crate::{
     ui::{Ago, Panel},
 };
 
-/// The panel.
 #[component]
 pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl IntoView {
     let w = &words().znodes;

@@ -1,4 +1,4 @@
-//! How much may stand at and below a znode, beside what does.
+//! A subtree's quota and current usage.
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
@@ -16,7 +16,7 @@ use crate::{
     ui::{Mark, Panel, Shape},
 };
 
-/// The panel. The quota may be that of a znode above.
+/// The panel. The quota may belong to an ancestor.
 #[component]
 pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl IntoView {
     let w = &words().znodes;

@@ -1,4 +1,4 @@
-//! The stat of the selected znode, in the words of ZooKeeper.
+//! The selected znode's stat, with ZooKeeper's field names.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
@@ -10,11 +10,10 @@ use crate::{
     ui::{Ago, Dash, Panel},
 };
 
-/// The panel.
 #[component]
 pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
     let w = &words().znodes;
-    // The root and what the ensemble made for itself have no time.
+    // The root and ZooKeeper's built-in znodes have no creation time.
     let created = if stat.ctime.ms() == 0 { Either::Left(view! { <Dash/> }) } else { Either::Right(view! { <Ago at=stat.ctime now/> }) };
     let changed = if (w.was_changed)(&stat) { Either::Left(view! { <Ago at=stat.mtime now/> }) } else { Either::Right(w.never) };
     view! {

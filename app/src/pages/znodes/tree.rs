@@ -1,4 +1,5 @@
-//! The tree, opened along the path. A level shows one page of its children; more are a link away, and none is fetched before it is asked for.
+//! The znode tree, expanded along the selected path. Each level shows one page of children. Other pages are fetched only when their link is
+//! followed.
 
 mod level;
 
@@ -10,13 +11,12 @@ use crate::{i18n::words, parts::Watched};
 
 /// One line of the tree.
 enum Line {
-    /// A znode: its depth, path, how it is drawn.
+    /// A znode.
     Node { depth: usize, path: ZnodePath, children: Option<i32>, ephemeral: bool, open: bool },
-    /// The pages of the level above it.
+    /// The pager for the children listed above it.
     Pages { depth: usize, level: usize },
 }
 
-/// The tree.
 #[component]
 pub fn Tree(page: ZnodePage, znode: Watched, prefix: String) -> impl IntoView {
     let lines = lines(&page, &prefix).into_iter().map(|line| match line {
@@ -49,7 +49,7 @@ fn below(page: &ZnodePage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
     let Some(here) = page.levels.get(level) else { return };
     let opened = page.levels.get(level + 1).map(|next| &next.path);
     let on_page = |path: &ZnodePath| here.children.iter().any(|child| here.path.child(&child.name) == *path);
-    // The opened child may stand on another page of a long list; it is shown all the same.
+    // Show the expanded child even if it is on another page of a long list.
     let selected = opened.or((page.path != here.path).then_some(&page.path)).filter(|path| !on_page(path));
     if let Some(path) = selected {
         let next = page.levels.get(level + 1);

@@ -1,4 +1,4 @@
-//! The same change for a shell: what the button does, as one `curl`. It carries the plan's fingerprint, so that what was read is what is done.
+//! The `curl` command that does the same as the confirmation button. It includes the plan's fingerprint, so only the reviewed plan can run.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -13,7 +13,7 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// Folded until someone wants it.
+/// The command, initially collapsed.
 #[component]
 pub fn Command(plan: Plan, reason: RwSignal<String>) -> impl IntoView {
     let w = &words().plan;

@@ -1,5 +1,5 @@
-//! The form that confirms a plan: its fingerprint and a reason. A plain form, so that it works without scripts; a blocked plan has none, and
-//! that of a plan that would be another one now cannot be sent.
+//! The form that confirms a plan with its fingerprint and a reason. It is a plain form, so it works without scripts. A blocked plan has no
+//! form, and an outdated plan's can't be submitted.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::plan::{Intent, Plan, PlanVerdict};
@@ -7,13 +7,13 @@ use menagerie_model::plan::{Intent, Plan, PlanVerdict};
 use super::{PlanAsk, command::Command};
 use crate::{i18n::words, ui::textarea_text};
 
-/// Fields that the form carries unseen.
+/// Names and values of hidden inputs.
 pub type Hidden = Vec<(&'static str, String)>;
 
-/// Longest reason that is kept.
+/// The maximum length of a stored reason.
 const REASON_LIMIT: &str = "500";
 
-/// The form, or the way back.
+/// The form or, for a blocked plan, only a link back.
 #[component]
 pub fn Confirm(plan: Plan, ask: PlanAsk, reason: RwSignal<String>, changed: Signal<bool>) -> impl IntoView {
     let w = &words().plan;
@@ -51,7 +51,7 @@ pub fn Confirm(plan: Plan, ask: PlanAsk, reason: RwSignal<String>, changed: Sign
     })
 }
 
-/// What cannot be undone is not done by one click.
+/// A field for typing a name, so that an irreversible action takes more than one click.
 #[component]
 fn Typed(name: String, hint: &'static str) -> impl IntoView {
     let w = &words().delete;

@@ -1,5 +1,5 @@
-//! Whether what a plan was made on is still so. When the ensemble changes in a way that plans depend on, the plan is made anew unseen, and
-//! only another fingerprint counts as a change: the same one would be accepted.
+//! Detects that a plan is outdated. When the ensemble changes in a way that affects planning, the plan is computed again in the background.
+//! Only a different fingerprint counts, because the server would accept the same one.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -18,20 +18,20 @@ use crate::{
     state::{follow, follow_panel},
 };
 
-/// The ensemble below a plan, as it is now.
+/// The live state of a plan's ensemble.
 #[derive(Clone, Copy)]
 pub struct Ground {
-    /// The newest status; none before the stream said one, and none below a creation.
+    /// The latest status. `None` before the first event, and for a plan that creates an ensemble.
     pub now: RwSignal<Option<EnsembleStatus>>,
-    /// Whether the plan would be another one now.
+    /// Whether planning again would give a different plan.
     pub changed: Signal<bool>,
 }
 
-/// What plans depend on. Counters and ages are not in it.
+/// The parts of an ensemble's state that plans depend on. It excludes counters and ages.
 type Basis = (Option<u16>, Vec<(MyId, bool, bool)>, Vec<Ability>, Option<OperationRow>);
 
 impl Ground {
-    /// Follows what is below this plan.
+    /// Subscribes to the events of the plan's ensemble.
     pub fn under(plan: &Plan) -> Self {
         let (now, changed) = (RwSignal::new(None), RwSignal::new(false));
         let ground = Self { now, changed: changed.into() };
@@ -62,12 +62,12 @@ fn basis(page: &EnsemblePage) -> Basis {
     let status = &page.status;
     let members = status.members.iter().map(|member| (member.myid, member.votes(), member.state.serves())).collect();
     let running = page.operations.iter().find(|operation| operation.state.open());
-    // Its progress changes nothing.
+    // An operation's progress doesn't affect the plan.
     let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operation::OperationState::Running, ..row.clone() });
     (status.leader, members, page.abilities.clone(), running)
 }
 
-/// A form that has become wrong meanwhile has no plan, and that is no answer here.
+/// Turns a missing plan, from a form that has since become invalid, into an error.
 fn planned(plan: Option<Plan>) -> Result<Plan, AppError> {
     plan.ok_or(AppError::PlanOutdated)
 }
@@ -96,7 +96,7 @@ fn look_again(plan: StoredValue<Plan>, changed: RwSignal<bool>) {
             Intent::Restart { by } => server_fns::get_restart(name, by).await.map(|page| page.plan),
             Intent::Create(_) => return,
         };
-        // An answer that does not come leaves the plan as it was: the server compares once more when it is asked for.
+        // If the request fails, leave the plan as it is: the server compares fingerprints again on submission.
         if let Ok(again) = again {
             changed.try_set(again.fingerprint != fingerprint);
         }

@@ -1,4 +1,4 @@
-//! What was looked at before, those that block first.
+//! A plan's guards, blocking ones first.
 
 use leptos::prelude::*;
 use menagerie_model::plan::{Guard, GuardFact, GuardOutcome};
@@ -9,7 +9,6 @@ use crate::{
     ui::{Mark, Panel, Shape},
 };
 
-/// The list of guards.
 #[component]
 pub fn Guards(guards: Vec<Guard>) -> impl IntoView {
     let w = &words().plan;

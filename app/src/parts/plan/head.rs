@@ -1,4 +1,4 @@
-//! The title row of a plan: what is planned, when it was, and the way to plan it again.
+//! A plan's header: its title, its age, and a link that plans again.
 
 use leptos::prelude::*;
 use menagerie_model::plan::Plan;
@@ -6,7 +6,6 @@ use menagerie_routes::Address;
 
 use crate::{i18n::words, ui::Ago};
 
-/// The row.
 #[component]
 pub fn Head(plan: Plan, again: Address, changed: Signal<bool>, replan: Callback<()>) -> impl IntoView {
     let w = &words().plan;

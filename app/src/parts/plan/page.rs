@@ -1,4 +1,4 @@
-//! The page of a deed that asks for nothing but a reason, and for some for the ensemble's name: its plan, made anew when somebody asks.
+//! The plan page for actions that need only a reason and, for some, the ensemble's name as confirmation.
 
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, action::ActionKind, error::AppError, plan::Plan};
@@ -13,7 +13,8 @@ use crate::{
     ui::Loaded,
 };
 
-/// The page. `here` is its own address, at which the deed is also confirmed; `typed` where the ensemble's name is to be typed for that.
+/// Renders the page. `url` builds the page's own URL, which the form also posts to. With `confirm_name`, the user must type the ensemble's
+/// name.
 pub fn plan_page<F>(
     deed: ActionKind,
     here: fn(&EnsembleName) -> Address,

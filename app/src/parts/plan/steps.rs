@@ -5,7 +5,6 @@ use menagerie_model::plan::PlannedStep;
 
 use crate::{i18n::words, parts::QuorumStrip, ui::Panel};
 
-/// The list of steps.
 #[component]
 pub fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
     let w = &words().plan;
@@ -20,7 +19,7 @@ pub fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
 fn row(planned: PlannedStep) -> impl IntoView {
     let w = &words().plan;
     let margin = (w.survives)(&planned.during);
-    // Where nobody is left there is nothing to draw.
+    // Without voters, there is no bar to render.
     let strip = (!planned.during.voters.is_empty()).then(|| view! { <QuorumStrip strip=planned.during.clone()/> });
     view! {
         <li>

@@ -1,5 +1,5 @@
-//! What a plan comes to: may it be asked for, what clients feel, and the strip before and after. Once the ensemble has changed, it says so in
-//! the same place, so that nothing below moves.
+//! A plan's summary: its verdict, the impact on clients, and the quorum before and after. If the plan becomes outdated, a notice takes the
+//! verdict's place, so the content below doesn't shift.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -24,13 +24,12 @@ impl From<PlanVerdict> for Shape {
     }
 }
 
-/// The summary.
 #[component]
 pub fn Summary(plan: Plan, ground: Ground) -> impl IntoView {
     let w = &words().plan;
     let changed = ground.changed;
     let new = plan.now.voters.is_empty();
-    // After a deletion there is nothing to draw.
+    // There is no quorum to show after a deletion.
     let (own, rests) = (Shape::from(plan.verdict), plan.steps.is_empty() || plan.after.voters.is_empty());
     let (before, after) = (plan.now.clone(), plan.after.clone());
     let now = Memo::new(move |_| ground.now.with(|now| now.as_ref().map_or_else(|| before.clone(), |status| status.strip.clone())));
@@ -62,7 +61,7 @@ fn meaning(plan: &Plan) -> String {
     }
 }
 
-/// What is so instead of what was planned on.
+/// Describes the ensemble's current state for an outdated plan.
 fn newly(ground: Ground) -> String {
     let headline = ground.now.with(|now| now.as_ref().map(|status| (words().verdict)(status, status.changed_at).headline));
     (words().plan.changed_note)(headline.as_deref())

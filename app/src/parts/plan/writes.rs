@@ -1,4 +1,4 @@
-//! What will be written, line by line; a long object is folded until someone opens it.
+//! A plan's writes as diffs. Long ones start collapsed.
 
 use leptos::prelude::*;
 use menagerie_model::plan::{DiffLine, Write};
@@ -8,10 +8,10 @@ use crate::{
     ui::{Icon, IconName, Panel},
 };
 
-/// Objects of more lines are folded.
+/// Diffs with more lines than this start collapsed.
 const SHORT: usize = 30;
 
-/// Every write in the order of the steps.
+/// All writes, in step order.
 #[component]
 pub fn Writes(writes: Vec<Write>, steps: u16) -> impl IntoView {
     let w = &words().plan;
@@ -39,7 +39,7 @@ fn object(write: Write, steps: u16) -> impl IntoView {
     }
 }
 
-/// A line of a comparison.
+/// Renders one line of a diff.
 pub fn diff_line(line: DiffLine) -> impl IntoView {
     let (class, text) = match line {
         DiffLine::Same(text) => ("", text),

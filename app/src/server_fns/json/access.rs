@@ -1,4 +1,4 @@
-//! Arrays, objects and enums, piece by piece.
+//! Serde's access traits for arrays, objects and enums.
 
 use serde::de::{DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, VariantAccess, Visitor};
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::*;
 
-/// Every form that serde has for what pages are told.
+/// Covers every part of serde's data model that page data uses.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 enum Any {
     Unit,

@@ -1,4 +1,4 @@
-//! The browser's side of single keys.
+//! The browser's implementation of keyboard shortcuts.
 
 use std::cell::Cell;
 
@@ -6,13 +6,13 @@ use leptos::{ev, prelude::*};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDetailsElement, HtmlDialogElement, HtmlElement, KeyboardEvent, MouseEvent};
 
-/// Where the switch is kept.
+/// The local storage key of the setting that disables shortcuts.
 const STORE: &str = "keys";
 
-/// The menu that is open.
+/// The selector of the open menu.
 const MENU: &str = "details:is(.facet, .burger)[open]";
 
-/// Listens on the window until the page goes.
+/// Listens on the window until the current owner is disposed.
 pub fn listen() {
     let went = Cell::new(false);
     let handle = window_event_listener(ev::keydown, move |event| {
@@ -48,9 +48,9 @@ pub fn listen() {
     });
 }
 
-/// Another page has taken the place of the last one: it gets the focus, so that whoever listens hears of it, and Tab begins there.
+/// Focuses the new page after a navigation, so that screen readers announce it and Tab starts there.
 pub fn arrive() {
-    // By then the page stands there.
+    // The page has rendered by the next frame.
     request_animation_frame(|| {
         if !focus("main [autofocus]") {
             focus("#main");
@@ -58,14 +58,14 @@ pub fn arrive() {
     });
 }
 
-/// The same for a page whose program had to be fetched. One that the server sent stays as the reader has it.
+/// Focuses a lazily loaded page once it has loaded. Leaves the focus alone on the initial, server-rendered page.
 pub fn arrive_late() {
     if find("html[data-hydrated]").is_some() {
         arrive();
     }
 }
 
-/// A click beside an open menu, or on one of its links, closes it.
+/// Closes the open menu on a click outside it or on one of its links.
 fn leave_menus(event: &MouseEvent) {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
     let Some(menu) = find(MENU).and_then(|menu| menu.dyn_into::<HtmlDetailsElement>().ok()) else { return };
@@ -75,13 +75,13 @@ fn leave_menus(event: &MouseEvent) {
     }
 }
 
-/// Out of what is open: a menu, a field, a plan. A dialog closes by itself.
+/// Closes the open menu, or else leaves the focused field, or else cancels the plan. The browser closes dialogs itself.
 fn escape(event: &KeyboardEvent) {
     let menu = find(MENU).and_then(|menu| menu.dyn_into::<HtmlDetailsElement>().ok());
     if let Some(menu) = menu {
         menu.set_open(false);
         let summary = menu.query_selector("summary").ok().flatten().and_then(|e| e.dyn_into::<HtmlElement>().ok());
-        // A browser that does not move the focus leaves it where the menu was.
+        // If focusing fails, the focus stays where the menu was.
         let _ = summary.map(|summary| summary.focus());
     } else if is_typing(event) {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
@@ -91,15 +91,15 @@ fn escape(event: &KeyboardEvent) {
     }
 }
 
-/// Whether single keys are switched off in this browser.
+/// Returns whether shortcuts are disabled in this browser.
 pub fn are_off() -> bool {
     store().and_then(|store| store.get_item(STORE).ok().flatten()).as_deref() == Some("off")
 }
 
-/// Switches single keys off, or on again.
+/// Disables or enables shortcuts in this browser.
 pub fn switch(off: bool) {
     if let Some(store) = store() {
-        // A browser that keeps nothing forgets the switch with the page; there is nobody to tell.
+        // If storage fails, the setting is lost. There is nowhere to report that.
         let _ = if off { store.set_item(STORE, "off") } else { store.remove_item(STORE) };
     }
 }
@@ -133,7 +133,7 @@ fn show_keys() -> bool {
     dialog.is_some_and(|dialog| dialog.open() || dialog.show_modal().is_ok())
 }
 
-/// Moves to the next or the previous row.
+/// Focuses the next or previous row.
 fn step(by: i32) -> bool {
     let Ok(rows) = document().query_selector_all("main .go") else { return false };
     let rows: Vec<Element> = (0..rows.length()).filter_map(|i| rows.get(i)?.dyn_into().ok()).collect();

@@ -1,5 +1,5 @@
-//! The browser's EventSource. It connects again by itself after a broken connection; after a refusal (a session that ended, a panel that is
-//! being replaced) it gives up, so it is opened anew here.
+//! A wrapper around the browser's `EventSource`. That reconnects by itself after a broken connection, but gives up after an error response
+//! (an expired session, a replica being replaced), so this module reopens it.
 
 use std::{cell::RefCell, rc::Rc, time::Duration};
 
@@ -15,11 +15,11 @@ use web_sys::{EventSource, MessageEvent, js_sys::Date};
 use super::{Link, Live};
 use crate::{server_fns::json, state::clock::Clock};
 
-/// Without a beat for so long, the mark says that it reconnects.
+/// After this long without a heartbeat, the live indicator shows that it is reconnecting.
 const QUIET_MS: f64 = 5_000.0;
-/// Without a beat for so long, nothing shown counts as known.
+/// After this long without a heartbeat, everything displayed counts as unknown.
 const LOST_MS: f64 = 30_000.0;
-/// A refused stream is asked for again this often.
+/// The delay before a rejected stream is reopened.
 const AGAIN_MS: f64 = 3_000.0;
 
 type Hear = Closure<dyn FnMut(MessageEvent)>;
@@ -30,11 +30,11 @@ struct Stream {
     hear: Hear,
     heard_ms: f64,
     opened_ms: f64,
-    /// The server's time of the last event; until one came, of the page.
+    /// The server's time of the last event or, before the first, of the page.
     last: Option<Timestamp>,
 }
 
-/// Opens a stream that ends with the owner that asked for it.
+/// Opens a stream that closes when the current reactive owner is disposed.
 pub fn open<P: DeserializeOwned>(address: String, live: Live, clock: Clock, on: impl Fn(News<P>) + 'static) {
     let cell: Rc<RefCell<Option<Stream>>> = Rc::default();
     let shared = cell.clone();

@@ -1,4 +1,4 @@
-//! The evidence of a step: each condition with its newest figures, or all of them in one line once it is done.
+//! A step's evidence: each condition with its latest values, collapsed to one line once the step is done.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::operation::{Check, StepRecord, StepState};
@@ -8,7 +8,7 @@ use crate::{
     ui::{Icon, IconName, Mark, Shape},
 };
 
-/// What a done step rested on: its figures in one line, and each condition behind them.
+/// Renders a finished step's values on one line, which expands to the conditions.
 pub fn held(record: &StepRecord) -> impl IntoView + use<> {
     let figures = record.checks.iter().map(|check| check.evidence.as_str()).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
     view! {
@@ -23,7 +23,7 @@ pub fn held(record: &StepRecord) -> impl IntoView + use<> {
     }
 }
 
-/// Each condition with the newest figures; the first one that is not met is the one waited for.
+/// Renders each condition with its latest values. A running step is waiting for the first unmet one.
 pub fn evidence(record: &StepRecord) -> impl IntoView + use<> {
     let waits = record.checks.iter().position(|check| !check.met).filter(|_| record.state == StepState::Running);
     let ticks: Vec<_> = record.checks.iter().enumerate().map(|(i, check)| tick(check, waits == Some(i))).collect();

@@ -1,4 +1,4 @@
-//! One znode in the tree, and the line that pages through a long level.
+//! The tree's rows: a znode, and the pager of a long child list.
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
@@ -15,14 +15,14 @@ use crate::{
     ui::{Icon, IconName, drawn},
 };
 
-/// Characters at the end of a long name that are never cut: sequence numbers stand there.
+/// The number of characters at the end of a long name that are never truncated, because they may be a sequence number.
 const TAIL: usize = 10;
-/// Names up to this length are shown whole.
+/// Names up to this length aren't split.
 const SHORT: usize = 28;
-/// Deeper levels are drawn at this one.
+/// Deeper levels get the same indentation as this one.
 const DEEPEST: usize = 8;
 
-/// A znode.
+/// A znode's row.
 #[component]
 pub fn Entry(
     name: EnsembleName,
@@ -69,7 +69,7 @@ pub fn Entry(
     }
 }
 
-/// A long name in two parts, so that the cut falls into its middle.
+/// Splits a long name in two, so that it is truncated in the middle.
 fn split(name: &str) -> (String, Option<String>) {
     let letters: Vec<char> = name.chars().collect();
     if letters.len() <= SHORT {
@@ -79,7 +79,7 @@ fn split(name: &str) -> (String, Option<String>) {
     (head.iter().collect(), Some(tail.iter().collect()))
 }
 
-/// Where in a long level this page is.
+/// The pager and prefix filter of a child list.
 #[component]
 pub fn Pages(name: EnsembleName, depth: usize, level: ChildrenPage, prefix: String) -> impl IntoView {
     let w = &words().znodes;
