@@ -1,5 +1,7 @@
-//! Configuration: a file, then the environment, then flags; checked once at start, with errors that name the key. Nothing else reads the
-//! environment. Secrets are wrapped, so that they cannot reach a log by accident.
+//! Configuration from a file, the environment and flags, in increasing precedence.
+//!
+//! It is validated once at startup, and errors name the key. No other module reads the environment. Secrets are wrapped so that they can't
+//! be logged by accident.
 
 mod alerts;
 mod backup;
@@ -27,71 +29,64 @@ pub use prometheus::PrometheusConfig;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
-/// Everything that can be set. Keys in the environment are upper case with the prefix `MENAGERIE_` and `__` between levels
-/// (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`, `MENAGERIE_CLUSTERS__0__NAME`).
+/// The server's configuration.
+///
+/// Environment variables are upper case, with the prefix `MENAGERIE_` and `__` between levels (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`,
+/// `MENAGERIE_CLUSTERS__0__NAME`).
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
     /// Address to listen on.
     #[serde(default = "defaults::listen")]
     pub listen: SocketAddr,
-    /// Where people find the panel, `https://tools.example/menagerie/`: needed where that has a path.
+    /// The external URL, such as `https://tools.example/menagerie/`. Required if it has a path.
     #[serde(default)]
     pub public_url: Option<String>,
-    /// Address on which Prometheus finds `/metrics`, without any sign-in; without one there is none. It names ensembles.
+    /// Address that serves `/metrics` without authentication; disabled if unset. The metrics reveal ensemble names.
     #[serde(default)]
     pub metrics_listen: Option<SocketAddr>,
-    /// Postgres, as a URL; a unix socket is `postgres:///NAME?host=/DIRECTORY`.
+    /// The Postgres URL. For a Unix socket, use `postgres:///NAME?host=/DIRECTORY`.
     pub database_url: SecretString,
-    /// Directory with the page's files, `pkg/menagerie.js` and so on, in place of those in the program.
+    /// Directory of static assets (`pkg/menagerie.js` etc.) to serve instead of the embedded ones.
     #[serde(default)]
     pub site_root: Option<PathBuf>,
     /// Kubernetes clusters to show.
     #[serde(default)]
     pub clusters: Vec<ClusterConfig>,
-    /// The account that is made when there is none.
+    /// The account to create if none exists.
     #[serde(default)]
     pub first_admin: Option<FirstAdminConfig>,
-    /// The company's own sign-in, beside accounts with a password.
+    /// OpenID Connect sign-in, in addition to password accounts.
     #[serde(default)]
     pub oidc: Option<OidcConfig>,
-    /// Web sessions.
     #[serde(default)]
     pub session: SessionConfig,
-    /// Asking members.
     #[serde(default)]
     pub probe: ProbeConfig,
-    /// Operations.
     #[serde(default)]
     pub operation: OperationConfig,
-    /// Versions that a new ensemble may have, newest first.
+    /// Versions offered for new ensembles, newest first.
     #[serde(default = "defaults::versions")]
     pub versions: Vec<VersionOffer>,
-    /// How much one may ask for.
     #[serde(default)]
     pub limits: LimitsConfig,
-    /// A file with the secret that encrypts passwords in Postgres, one line.
+    /// A one-line file with the key that encrypts passwords in Postgres.
     #[serde(default)]
     pub encryption_key_file: Option<PathBuf>,
-    /// The secret itself, meant for the environment.
+    /// Inline alternative to `encryption_key_file`, intended for the environment.
     #[serde(default)]
     pub encryption_key: Option<SecretString>,
-    /// Changes of znodes.
     #[serde(default)]
     pub znodes: ZnodesConfig,
-    /// Copies of znodes on a volume.
     #[serde(default)]
     pub backup: BackupConfig,
-    /// The timeline and the numbers of members.
     #[serde(default)]
     pub history: HistoryConfig,
-    /// Alerts, and who is told of them.
     #[serde(default)]
     pub alerts: AlertsConfig,
-    /// For clusters that have one.
+    /// At most one Prometheus server per cluster.
     #[serde(default)]
     pub prometheus: Vec<PrometheusConfig>,
-    /// Logs.
     #[serde(default)]
     pub log: LogConfig,
 }
@@ -102,19 +97,18 @@ pub struct Config {
 pub struct ClusterConfig {
     /// The name shown and used in URLs: an RFC 1123 label.
     pub name: String,
-    /// A kubeconfig file; without one, the pod's own service account.
+    /// A kubeconfig file. If unset, the pod's service account is used.
     #[serde(default)]
     pub kubeconfig: Option<PathBuf>,
-    /// A context of that file; without one, its current context.
+    /// The kubeconfig context. Defaults to the current context.
     #[serde(default)]
     pub context: Option<String>,
-    /// The only namespace to look and act in; without one, all of them.
+    /// Restricts Menagerie to one namespace. Defaults to all namespaces.
     #[serde(default)]
     pub namespace: Option<String>,
-    /// How members are reached.
     #[serde(default)]
     pub route: Route,
-    /// Where OpenSaola keeps its packages: its own `data_namespace`.
+    /// The namespace of OpenSaola's packages (its `data_namespace` setting).
     #[serde(default = "defaults::opensaola_namespace")]
     pub opensaola_namespace: String,
 }
@@ -123,7 +117,7 @@ pub struct ClusterConfig {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Route {
-    /// By pod address; through the API server's port-forward where there is no route.
+    /// By pod address, falling back to the API server's port-forward if there is no route.
     #[default]
     Auto,
     /// By pod address only.
@@ -136,12 +130,11 @@ pub enum Route {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FirstAdminConfig {
-    /// The account's name.
     pub name: String,
-    /// A file that holds the password, one line.
+    /// A one-line file with the password.
     #[serde(default)]
     pub password_file: Option<PathBuf>,
-    /// The password itself, meant for the environment.
+    /// Inline alternative to `password_file`, intended for the environment.
     #[serde(default)]
     pub password: Option<SecretString>,
 }
@@ -154,93 +147,90 @@ pub struct SessionConfig {
     pub secure_cookie: bool,
     /// Take the client's address from `X-Forwarded-For`: only behind a proxy that sets it.
     pub trust_forwarded_for: bool,
-    /// Minutes without use after which a session ends.
+    /// Idle timeout of a session.
     pub idle_minutes: u32,
-    /// Hours after which a session ends in any case.
+    /// Maximum lifetime of a session.
     pub longest_hours: u32,
 }
 
-/// Asking members. The defaults cost a member well under 1 % of a core (measured with 3.9.4).
+/// Polling of members. The defaults cost a member well under 1 % of a core (measured with 3.9.4).
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ProbeConfig {
-    /// Milliseconds between two `srvr` to a member.
+    /// Interval between `srvr` requests to a member.
     pub srvr_interval_ms: u64,
-    /// Milliseconds between two `mntr` to a member.
+    /// Interval between `mntr` requests to a member.
     pub mntr_interval_ms: u64,
-    /// Milliseconds to which the time between two `srvr` may grow for calm ensembles in a large fleet.
+    /// Upper bound to which the `srvr` interval may grow for stable ensembles in a large fleet.
     pub calm_interval_ms: u64,
-    /// Seconds between two looks at a member's clock and limits; 0 for never.
+    /// Interval between checks of a member's clock and limits; 0 disables them.
     pub survey_interval_s: u64,
-    /// Milliseconds for one answer.
+    /// Timeout of one request.
     pub timeout_ms: u64,
-    /// Questions under way at once, over all members.
+    /// Maximum concurrent requests across all members.
     pub concurrency: usize,
 }
 
-/// Operations.
+/// Timing of operations.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OperationConfig {
     /// Seconds for which all conditions must hold after each member.
     pub steady_s: u16,
-    /// Seconds of watching at the end.
+    /// Seconds for which the ensemble is monitored at the end.
     pub watch_s: u16,
-    /// Seconds after which a step that waits for one member gives up.
+    /// Timeout of a step that waits for one member.
     pub step_timeout_s: u32,
-    /// Seconds that an engine holds an operation without a sign of life.
+    /// Seconds after which an engine's lease on an operation expires without a heartbeat.
     pub lease_s: u32,
 }
 
-/// How much one may ask for: each account, and each address that nobody knows.
+/// Rate limits per account, and per IP address for unauthenticated requests.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LimitsConfig {
-    /// Requests a second that go on for ever.
+    /// Sustained requests per second.
     pub per_second: u32,
-    /// Requests at once before that counts.
+    /// Requests allowed in a burst before the rate applies.
     pub burst: u32,
-    /// Event streams that one account holds open at once.
+    /// Maximum open event streams per account.
     pub streams: u32,
-    /// Seconds after which a connection is cut whose other end takes nothing.
+    /// Seconds after which a connection is closed if the peer isn't reading.
     pub stalled_s: u32,
 }
 
-/// What is kept of the past.
+/// Recording of the timeline and member metrics.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct HistoryConfig {
-    /// Whether it is recorded.
     pub enabled: bool,
 }
 
-/// What is kept of znodes.
+/// Storage of znode undo data and usage.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ZnodesConfig {
-    /// Paths at and below which earlier data is never kept in Postgres: their changes cannot be undone.
+    /// Subtrees whose previous data is never stored in Postgres. Changes to them can't be undone.
     pub secret: Vec<ZnodePath>,
-    /// Whether every tree is measured once a day, so that its growth is known before anybody asks.
+    /// Whether to measure every tree daily, so that its growth is already known when a user looks.
     pub measure_daily: bool,
 }
 
-/// Logs.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LogConfig {
     /// `json` or `text`.
     pub format: LogFormat,
-    /// A filter in tracing's own syntax.
+    /// A filter in `tracing`'s syntax.
     pub filter: String,
 }
 
-/// The form of a log line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LogFormat {
-    /// One JSON object a line.
+    /// One JSON object per line.
     #[default]
     Json,
-    /// For a person's terminal.
+    /// Human-readable text.
     Text,
 }

@@ -1,4 +1,4 @@
-//! Who asks, from where, under which request id. Every service method takes it first, so no path is without an actor.
+//! The request context and its authorisation checks. Every service method takes it as its first argument, so every call has an actor.
 
 mod book;
 mod denials;
@@ -15,33 +15,31 @@ use uuid::Uuid;
 
 use crate::error::{Error, Result};
 
-/// The actor of a request.
+/// The actor, origin and ID of a request.
 #[derive(Clone, Debug)]
 pub struct OpContext {
     /// The account's name.
     pub actor: String,
-    /// What the account may do, looked up anew at every decision: a stream that is open follows a change of bindings.
+    /// The account's permissions. They are looked up for every check, so open streams see changes to bindings.
     pub access: Access,
-    /// The request's id, as in the log, the answer's header and the audit.
+    /// The ID that appears in the log, the response header and the audit log.
     pub request_id: String,
     /// The client's address.
     pub origin: String,
-    /// Where refusals are handed in.
     pub denials: Denials,
 }
 
 impl OpContext {
-    /// The account.
     pub fn account(&self) -> Uuid {
         self.access.account()
     }
 
-    /// What the actor may do now.
+    /// Returns the actor's current permissions.
     pub fn rights(&self) -> Rights {
         self.access.rights()
     }
 
-    /// The one decision about an ensemble. What may not be seen is not there; what may be seen but not done is refused.
+    /// Authorises `verb` on an ensemble. Reports "not found" instead of "forbidden" if the actor can't view it.
     pub fn authorize(&self, verb: Verb, name: &EnsembleName) -> Result<()> {
         let rights = self.rights();
         if rights.may(verb, name) {
@@ -54,7 +52,7 @@ impl OpContext {
         }
     }
 
-    /// The decision about a znode. One that may not be read is not there.
+    /// Authorises `verb` on a znode. Reports "not found" if the actor can't read it.
     pub fn authorize_at(&self, verb: Verb, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
         self.authorize(verb, name)?;
         let rights = self.rights();
@@ -65,18 +63,18 @@ impl OpContext {
         if rights.may_at(verb, name, path) { Ok(()) } else { Err(self.refused(verb, Some(name))) }
     }
 
-    /// The decision about what belongs to no single ensemble, and where the verb is allowed. Nowhere is a refusal.
+    /// Authorises a request that isn't about a single ensemble. Returns the scopes in which `verb` is allowed, and fails if there are none.
     pub fn authorize_somewhere(&self, verb: Verb) -> Result<Vec<Scope>> {
         let scopes = self.rights().scopes(verb);
         if scopes.is_empty() { Err(self.refused(verb, None)) } else { Ok(scopes) }
     }
 
-    /// The decision about a part of the fleet.
+    /// Authorises `verb` within a scope.
     pub fn authorize_within(&self, verb: Verb, scope: &Scope) -> Result<()> {
         if self.rights().may_within(verb, scope) { Ok(()) } else { Err(self.refused(verb, None)) }
     }
 
-    /// Every refusal goes to the audit, whichever door it was met at.
+    /// Records the denial for the audit log, whichever endpoint was called, and returns the error.
     fn refused(&self, verb: Verb, ensemble: Option<&EnsembleName>) -> Error {
         let denial = Denial {
             actor: self.actor.clone(),

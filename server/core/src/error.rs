@@ -1,47 +1,44 @@
-//! The server's error: a kind for the person, a sentence of what was attempted for the log, and the cause, which stays there.
+//! The server's error type. Users see only its kind; the message and the cause go to the log.
 
 use std::{error::Error as StdError, fmt};
 
 use menagerie_model::{Verb, error::AppError};
 
-/// What services answer.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// An error with its cause.
 #[derive(Debug)]
 pub struct Error {
-    /// What the person is told.
+    /// The error shown to the user.
     pub kind: AppError,
-    /// What was attempted, lower case, without the cause.
+    /// Describes the failed attempt, in lower case and without the cause.
     pub what: String,
-    /// Why it failed.
     pub source: Option<Box<dyn StdError + Send + Sync>>,
 }
 
 impl Error {
-    /// An error without a cause: a rule said no.
+    /// Creates an error without a source, such as a rejection by a rule.
     pub fn new(kind: AppError, what: impl Into<String>) -> Self {
         Self { kind, what: what.into(), source: None }
     }
 
-    /// Adds the cause.
     #[must_use]
     pub fn because(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         self.source = Some(source.into());
         self
     }
 
-    /// The role does not allow it.
+    /// Creates the error for a verb that the actor's role doesn't allow.
     pub fn forbidden(verb: Verb) -> Self {
         Self::new(AppError::Forbidden { verb }, format!("could not allow {verb:?}"))
     }
 
-    /// Something only we can mend. The request id is filled in at the door.
+    /// Creates an internal error. The HTTP layer fills in the request ID.
     pub fn internal(what: impl Into<String>) -> Self {
         Self::new(AppError::Internal { request_id: String::new() }, what)
     }
 
-    /// The whole chain of causes, for one line of log. Some causes end with their own already.
+    /// Formats the message and all causes as one log line. Skips a cause that the previous one already ends with.
     pub fn chain(&self) -> String {
         let mut text = self.what.clone();
         let mut source = self.source.as_deref().map(|s| s as &dyn StdError);
@@ -69,7 +66,7 @@ impl StdError for Error {
     }
 }
 
-/// The text of a panic.
+/// Extracts the message from a panic payload.
 pub fn said(panic: &(dyn std::any::Any + Send)) -> &str {
     panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message")
 }

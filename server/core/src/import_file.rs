@@ -1,6 +1,6 @@
-//! Reads the files that people import, for the page and the command alike. Every kind becomes the JSON objects of Menagerie's own export.
+//! Parses import files for both the web UI and the CLI. Every format is converted to the JSON objects of Menagerie's export.
 //!
-//! JSON lines are streamed. Other kinds are held in memory, because parents must come first.
+//! JSON lines are streamed. Other formats are held in memory, because parents must come first.
 
 mod json;
 mod text;
@@ -24,20 +24,20 @@ const ZKCLI_VERBS: [&str; 9] = ["create", "set", "setAcl", "addauth", "delete", 
 pub struct ImportFile<'a> {
     /// Parents first. Ends after an error.
     pub znodes: Box<dyn Iterator<Item = Result<Value>> + 'a>,
-    /// Paths that were left out, because ZooKeeper keeps them for itself.
+    /// Paths that were skipped because ZooKeeper reserves them.
     pub skipped: Vec<String>,
 }
 
-/// Limits in bytes, after unpacking.
+/// Size limits in bytes, after decompression.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Of a line, and of a file that isn't JSON lines.
+    /// Maximum size of a line, and of a file that isn't JSON lines.
     pub in_memory: usize,
-    /// Of any file.
+    /// Maximum size of any file.
     pub total: u64,
 }
 
-/// Recognizes the kind of a file by its content. A file without znodes is an error.
+/// Reads a file, detecting its format from the content. A file without znodes is an error.
 pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>> {
     let mut lines = Lines::new(source, limits)?.filter(|line| !line.as_ref().is_ok_and(is_comment));
     let first = lines.next().ok_or(ZnodeFault::File(FileFault::Empty))??;
@@ -84,7 +84,7 @@ impl Tree {
     }
 }
 
-/// Blank lines, comments, and the fences of Markdown.
+/// Returns whether the line is blank, a comment or a Markdown fence.
 fn is_comment(line: &Line) -> bool {
     let text = line.text.trim();
     text.is_empty() || ["#", "//", "```"].iter().any(|start| text.starts_with(start))
@@ -118,7 +118,7 @@ fn at_line(line: u32, fault: ZnodeFault) -> ZnodeFault {
     ZnodeFault::Line { line, fault: Some(Box::new(fault)) }
 }
 
-/// Errors travel in addresses.
+/// Truncates text for an error, because errors are passed in URLs.
 fn shorten(text: &str) -> String {
     text.chars().take(100).collect()
 }

@@ -1,4 +1,5 @@
-//! What was seen, before anyone judges it: the plain data that `cluster` and `task` hand to `live`. Nothing here performs input or output.
+//! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
+//! Performs no I/O.
 
 pub mod join;
 mod last_words;
@@ -31,97 +32,97 @@ pub use startup::Startup;
 use tokio::time::Instant;
 pub use told::{Committed, Remembered, Told};
 
-/// Events kept of an ensemble.
+/// Maximum number of events retained per ensemble.
 pub const EVENTS: usize = 20;
 
 /// An ensemble's Kubernetes objects, read from the watch caches of one cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ObservedEnsemble {
     pub name: EnsembleName,
-    /// The unique id and resource version of its top-most object that a driver knows.
+    /// The UID of the topmost object that a driver recognises. `resource_version` and `created_at` are from the same object.
     pub uid: String,
     pub resource_version: String,
-    /// When that object was made.
     pub created_at: Option<Timestamp>,
-    /// Its labels, by which alerts are routed.
+    /// Labels, used to route alerts.
     pub labels: Labels,
     pub driver: DriverKind,
     pub layout: Layout,
-    /// The objects that own its pods, from the one that a person declares down to the StatefulSets.
+    /// The ownership chain of the pods, from the object that the user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
     /// The first StatefulSet's name; pods are named after it.
     pub stateful_set: Option<String>,
-    /// Programs that its pods run beside the server, and that others need.
+    /// Programs that run in the pods alongside ZooKeeper, and that other services depend on.
     pub beside: Vec<String>,
-    /// What each of its pods asks of a node, by the StatefulSet's template.
+    /// Each pod's scheduling requirements, from the StatefulSet's template.
     pub asks: PodAsks,
-    /// Where its size is changed, where an operator does it.
+    /// Where the size is declared, if an operator manages it.
     pub size: Option<OwnerSize>,
-    /// Whether its operator's objects say what they declare; true where there is none.
+    /// Whether the operator has propagated the declared spec to its objects; true without an operator.
     pub caught_up: bool,
-    /// What its operator's objects are stuck in, and since when that has been seen.
+    /// Problems that the operator's objects are stuck on, and when each was first seen.
     pub troubles: Vec<(OwnerTrouble, Timestamp)>,
-    /// Whether the package's public default makes a client the super-user, where that was tried.
+    /// Whether the package's public default password grants super-user access; `None` if it wasn't tested.
     pub default_opens: Option<bool>,
     pub evidence: Vec<Evidence>,
-    /// Members that its StatefulSets want; what the operator's object declares where there is no StatefulSet.
+    /// The StatefulSets' desired replicas, or the size in the operator's object if there is no StatefulSet.
     pub replicas: u16,
-    /// The object that takes the volumes with it when it is deleted, where one does: by `reclaimPolicy`, or by the StatefulSet's own policy.
+    /// The object whose deletion also deletes the volumes, through `reclaimPolicy` or the StatefulSet's retention policy.
     pub volumes_go_by: Option<String>,
-    /// The object that takes the volumes of members away that it no longer wants, where one does.
+    /// The object that deletes the volumes of members removed by a scale-down.
     pub volumes_go_with_members: Option<String>,
-    /// A finalizer of the topmost object for which its operator does not answer any more.
+    /// A finalizer on the topmost object that its operator no longer handles.
     pub idle_finalizer: Option<String>,
-    /// What is known of a stop, where no member is wanted on purpose.
+    /// Set if the ensemble was deliberately scaled to zero.
     pub stopped: Option<Stopped>,
-    /// `status.updatedReplicas`, and whether a rollout is under way: the newest generation has not been observed, or revisions differ and
-    /// Kubernetes replaces pods by itself.
+    /// `status.updatedReplicas`.
+    ///
+    /// `rolling_out` is true if the newest generation hasn't been observed, or if revisions differ and Kubernetes replaces the pods
+    /// automatically.
     pub updated_replicas: u16,
     pub rolling_out: bool,
-    /// Pods of an older revision that nothing replaces by itself (`OnDelete`).
+    /// Pods on an older revision that aren't replaced automatically (`OnDelete`).
     pub outdated: u16,
-    /// When this panel last wrote settings that members read at their start.
+    /// When Menagerie last wrote settings that members read at startup.
     pub settings_written: Option<Timestamp>,
-    /// By what its members have served, and what is newer.
+    /// The template and settings that members have served with, and any newer ones.
     pub served: Served,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: String,
-    /// Why Kubernetes would not replace the pods one after the other by itself, where it would not.
+    /// The reason, if any, why Kubernetes wouldn't roll the pods one by one.
     pub rollout_hold: Option<RolloutHold>,
-    /// What of its StatefulSets decides how members join and leave.
+    /// The StatefulSet settings that determine how members join and leave.
     pub membership: Membership,
     /// The image of the ZooKeeper container in the template.
     pub image: Option<String>,
     pub client_port: u16,
-    /// The AdminServer's port, where the template names one or the default may be tried.
+    /// The AdminServer's port, if the template names one or the default is worth trying.
     pub admin_port: Option<u16>,
-    /// How its servers are started, as far as the objects say.
     pub startup: Startup,
     /// `host:port` inside the cluster.
     pub client_endpoint: Option<String>,
-    /// Services that select the pods of another ensemble, too, each with that one's StatefulSet.
+    /// Services that also select another ensemble's pods, as `(Service, the other StatefulSet)`.
     pub shared_services: Vec<(String, String)>,
-    /// Members in order of ordinal: one for each wanted replica, and one for each pod beyond them.
+    /// Members by ordinal: one per desired replica, and one per surplus pod.
     pub members: Vec<ObservedMember>,
-    /// Volumes by claims of its StatefulSets' templates that belong to no wanted ordinal.
+    /// Volumes created from the claim templates that belong to no desired ordinal.
     pub spare_volumes: Vec<SpareVolume>,
-    /// Whether it is noted, so that members know, that the ensemble has served; `None` where its object does not tell.
+    /// Whether the marker is set that tells members the ensemble has served before; `None` if the object doesn't track this.
     pub formed: Option<bool>,
-    /// The Secret with the super-user's password, in ensembles made by this panel.
+    /// The Secret with the super-user's password, for ensembles created by Menagerie.
     pub super_secret: Option<String>,
-    /// Newest first, at most twenty.
+    /// Newest first, at most [`MAX_EVENTS`].
     pub events: Vec<KubeEvent>,
     pub seen_at: Timestamp,
 }
 
 impl ObservedEnsemble {
-    /// When the ensemble began. Unknown for pods without a StatefulSet, whose `created_at` moves with every new pod.
+    /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
     pub fn began_at(&self) -> Option<Timestamp> {
         self.created_at.filter(|_| self.stateful_set.is_some())
     }
 }
 
-/// One member as Kubernetes tells it.
+/// A member as reported by Kubernetes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ObservedMember {
     pub myid: MyId,
@@ -134,11 +135,11 @@ pub struct ObservedMember {
     pub facts: Option<PodFacts>,
     pub volume: Option<Volume>,
     pub mounts: Mounts,
-    /// How the others can name it in their list of servers.
+    /// The names that may refer to this member in the server list.
     pub names: Names,
 }
 
-/// The mode that `srvr` names.
+/// The mode reported by `srvr`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     Leader,
@@ -151,79 +152,79 @@ pub enum Mode {
 /// The outcome of one `srvr`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
-    /// It serves.
-    Serving { mode: Mode, srvr: Srvr },
+    Serving {
+        mode: Mode,
+        srvr: Srvr,
+    },
     /// "This ZooKeeper instance is not currently serving requests".
     NotServing,
     /// The port refused the connection.
     Refused,
-    /// Connected or not, no complete answer came within the limit.
+    /// No complete response arrived in time, whether or not the connection was established.
     Silent,
-    /// There was no way to the member (no pod address, no route, port-forward refused); the cause, for the log and the page's title text.
+    /// No pod address, no route, or a refused port-forward. Holds the cause, for the log and a tooltip.
     NoWay(String),
 }
 
-/// The span that a trail covers, in milliseconds.
 const TRAIL_MS: i64 = 30_000;
 
-/// What a server runs with. It does not change until the server starts again.
+/// A server's effective configuration. It only changes when the server restarts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conf {
-    /// Where it writes.
     pub directories: Directories,
-    /// Its settings.
     pub settings: RunningSettings,
 }
 
-/// What is known of an ensemble's members, by pod. Each is boxed: it takes most of a kilobyte, and a map of five has room for eight.
+/// Probe state by pod name. Boxed because each entry takes almost a kilobyte, and a map of five allocates eight slots.
 pub type Probes = HashMap<String, Box<ProbeMemory>>;
 
-/// What is known of one member from probing it.
+/// The accumulated probe results of one member.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ProbeMemory {
-    /// The pod's uid that was asked: answers of an earlier pod say nothing about a new one.
+    /// The UID of the polled pod. Results from an earlier pod don't apply to its replacement.
     pub pod_uid: Option<String>,
-    /// How long an answer stands for the present, in milliseconds: four intervals of whoever asks.
+    /// How long an outcome counts as current: four poll intervals.
     pub patience_ms: i64,
-    /// The newest outcome and when it came.
+    /// The latest outcome and its time.
     pub last: Option<(Timestamp, Answer)>,
-    /// Whether it served when it was last asked, or has left just one question unanswered since.
+    /// Whether the member was serving at the last poll, or has missed only one poll since.
     pub is_undoubted: bool,
-    /// When it last answered that it does not serve, unless it has served since.
+    /// When the member last reported that it wasn't serving. Cleared when it serves again.
     pub not_serving_at: Option<Timestamp>,
-    /// The mode in the newest answer of a serving member.
+    /// The mode last reported while serving.
     pub mode: Option<Mode>,
-    /// The newest answer of a serving member, kept when it stops answering.
+    /// The last response while serving. Retained when the member stops responding.
     pub srvr: Option<Seen<Srvr>>,
     pub mntr: Option<Seen<Mntr>>,
     pub mismatches: Option<Mismatches>,
-    /// How many voters it counts, and since when it has said so.
+    /// The number of voters that the member reports, and since when.
     pub counts: Option<(u16, Timestamp)>,
-    /// What its log said when it was read last.
+    /// The result of the last log read, and its time.
     pub last_words: Option<(Timestamp, LastWords)>,
-    /// What it runs with, by its own word.
+    /// The configuration that the member reports.
     pub conf: Option<Conf>,
-    /// When it last answered on its client port that it serves, and when its AdminServer last had no answer.
+    /// When the member last reported on its client port that it was serving. `admin_failed_at` is when its AdminServer last failed to
+    /// respond.
     pub plainly: Option<Timestamp>,
     pub admin_silent: Option<Timestamp>,
-    /// Since when its client port has taken connections and said nothing.
+    /// Since when the client port has accepted connections without responding.
     pub mute_since: Option<Timestamp>,
-    /// Whether its client port answers nothing but TLS; `None` until it was tried.
+    /// Whether the client port only accepts TLS; `None` until tested.
     pub tls_only: Option<bool>,
-    /// Where it takes clients by TLS, if the ensemble's client port is closed.
+    /// The TLS client port, if the ensemble's regular client port is closed.
     pub tls_port: Option<u16>,
     /// When a poll over TLS last failed, and why.
     pub tls_failure: Option<(Timestamp, String)>,
-    /// Where its zxid stood lately, oldest first: lag is judged against where the leader stood some seconds before, never against one moment.
+    /// Recent zxids, oldest first. Lag is measured against the leader's zxid of a few seconds earlier, never against a single sample.
     pub trail: Vec<(Timestamp, Zxid)>,
-    /// When the newest answer of a serving member was asked for, by the clock that nobody sets.
+    /// When the request for `srvr` was sent, on the monotonic clock.
     pub asked: Option<Instant>,
-    /// What was learnt beside the polls.
+    /// Facts gathered outside the regular polls.
     pub survey: Survey,
 }
 
 impl ProbeMemory {
-    /// Takes in an answer of the pod with that uid. Answers of an earlier pod under the same name are forgotten with it.
+    /// Records a poll outcome. Discards the state of an earlier pod with the same name.
     pub fn learn(&mut self, pod_uid: &str, patience_ms: i64, at: Timestamp, answer: Answer, from: Source) {
         self.belong_to(pod_uid);
         self.patience_ms = patience_ms;
@@ -245,14 +246,13 @@ impl ProbeMemory {
         self.last = Some((at, answer));
     }
 
-    /// Whether an answer says nothing new but for its counters.
+    /// Returns whether the same pod is still serving in the same mode and epoch.
     pub fn repeats(&self, pod_uid: &str, answer: &Answer) -> bool {
         let role = |answer: &Answer| if let Answer::Serving { mode, srvr } = answer { Some((*mode, srvr.zxid.epoch())) } else { None };
         let before = self.last.as_ref().filter(|_| self.pod_uid.as_deref() == Some(pod_uid)).and_then(|(_, answer)| role(answer));
         before.is_some() && before == role(answer)
     }
 
-    /// Keeps what it told beside `srvr`.
     pub fn told(&mut self, mut mntr: Seen<Mntr>) {
         mntr.value.load = mntr.value.load.after(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
         let stood = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
@@ -262,7 +262,7 @@ impl ProbeMemory {
         self.mntr = Some(mntr);
     }
 
-    /// Forgets what another pod of the same name said.
+    /// Resets the state if it belongs to another pod with the same name.
     pub fn belong_to(&mut self, pod_uid: &str) {
         if self.pod_uid.as_deref() != Some(pod_uid) {
             *self = Self { pod_uid: Some(pod_uid.to_owned()), patience_ms: self.patience_ms, ..Self::default() };

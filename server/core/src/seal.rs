@@ -1,4 +1,4 @@
-//! What browsers and the database keep for this panel, unreadable to both: the key follows from a secret of the configuration, which every replica has.
+//! Encrypts values stored in browsers and the database. The key is derived from a configured secret that all replicas share.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
@@ -6,7 +6,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::{Serialize, de::DeserializeOwned};
 use sha2::{Digest, Sha256};
 
-/// A key that closes and opens.
+/// An AES-256-GCM key.
 pub struct Seal(LessSafeKey);
 
 impl std::fmt::Debug for Seal {
@@ -16,14 +16,13 @@ impl std::fmt::Debug for Seal {
 }
 
 impl Seal {
-    /// The key that follows from a secret.
     #[expect(clippy::expect_used, reason = "a SHA-256 is as long as such a key")]
     pub fn of(secret: &SecretString) -> Self {
         let key = Sha256::new().chain_update("menagerie: what others keep\n").chain_update(secret.expose_secret()).finalize();
         Self(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, &key).expect("a key of 32 bytes")))
     }
 
-    /// Encrypted, as text for cookies and columns. What cannot be, by its size alone, opens as nothing.
+    /// Encrypts a value as text for cookies and columns. A value that is too large yields an empty string, which fails to decrypt.
     pub fn close(&self, what: &impl Serialize) -> String {
         let nonce = rand::random::<[u8; NONCE_LEN]>();
         let mut text = serde_json::to_vec(what).unwrap_or_default();
@@ -33,7 +32,7 @@ impl Seal {
         }
     }
 
-    /// What was closed with the same secret, unchanged.
+    /// Decrypts a value. Returns `None` if it was modified or encrypted with another secret.
     pub fn open<T: DeserializeOwned>(&self, closed: &str) -> Option<T> {
         let mut bytes = URL_SAFE_NO_PAD.decode(closed).ok()?;
         let (nonce, text) = bytes.split_at_mut_checked(NONCE_LEN)?;

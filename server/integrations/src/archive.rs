@@ -1,4 +1,4 @@
-//! Where the files of backups are kept: in a folder, or in a bucket. A file has its name only once it is whole.
+//! Storage for backup files, in a folder or a bucket. A file only appears under its key once it is complete.
 
 mod bucket;
 mod folder;
@@ -16,22 +16,21 @@ use uuid::Uuid;
 
 use self::bucket::{Bucket, Provider};
 
-/// The bytes of a file as they come.
+/// A file's contents as a stream.
 pub type Content<'a> = BoxStream<'a, io::Result<Bytes>>;
 
-/// Files by keys like `cluster/namespace/name/file`. It displays as the place where they are.
+/// A file store with keys like `cluster/namespace/name/file`. `Display` shows its location.
 #[async_trait]
 pub trait Archive: Display + Send + Sync {
-    /// Writes a file. Where the content ends with an error there is none.
+    /// Writes a file. If `content` yields an error, no file is created.
     async fn put(&self, key: &str, content: Content<'_>) -> io::Result<()>;
 
-    /// Reads one.
     async fn get(&self, key: &str) -> io::Result<Content<'static>>;
 
-    /// Removes one, if it is there.
+    /// Removes a file if it exists.
     async fn remove(&self, key: &str) -> io::Result<()>;
 
-    /// Tries all three.
+    /// Tests the store by writing, reading and removing a file.
     async fn check(&self) -> io::Result<()> {
         let key = format!("check-{}", Uuid::now_v7());
         self.put(&key, stream::iter([Ok(Bytes::from_static(b"check"))]).boxed()).await?;
@@ -40,7 +39,7 @@ pub trait Archive: Display + Send + Sync {
     }
 }
 
-/// The one that is configured, if any.
+/// Opens the configured store, if any.
 pub fn of(config: &BackupConfig) -> io::Result<Option<Box<dyn Archive>>> {
     let provider = config.s3.clone().map(Provider::S3).or_else(|| config.gcs.clone().map(Provider::Gcs));
     Ok(match (provider.or_else(|| config.azure.clone().map(Provider::Azure)), &config.folder) {

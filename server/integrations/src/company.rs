@@ -1,5 +1,4 @@
-//! The company's own sign-in, an OpenID Connect provider: sending people there, reading who came back, and asking again later whether they still are who they
-//! were. What follows for anybody's rights is decided elsewhere.
+//! OpenID Connect client: starts sign-ins, handles the callback and renews sessions. Permissions are decided elsewhere.
 
 mod claims;
 mod fault;
@@ -27,35 +26,34 @@ use serde::{Deserialize, Serialize};
 use self::wire::Wire;
 pub use self::{claims::Arrived, fault::Fault};
 
-/// A sign-in that was begun has to come back within this time.
+/// Time allowed between the redirect to the provider and the callback.
 const BEGUN_MS: i64 = 600_000;
-/// A longer ID token stays out of the cookie: proxies take 4 kB of headers, and sealing adds a third.
+/// A longer ID token is left out of the cookie: proxies accept 4 kB of headers, and encryption adds a third.
 const MAX_HINT_BYTES: usize = 1_800;
 /// How long a sign-out waits for the provider.
 const REVOKE_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Names, groups, and a session that can be renewed.
+/// Scopes for names, groups and a refresh token.
 const USEFUL: [&str; 4] = ["profile", "email", "groups", "offline_access"];
 
 type Client = CoreClient<EndpointSet, EndpointNotSet, EndpointNotSet, EndpointNotSet, EndpointMaybeSet, EndpointMaybeSet>;
 
-/// The provider.
+/// The configured OpenID Connect provider.
 #[derive(Debug)]
 pub struct Company {
     config: OidcConfig,
-    /// Where people find the panel.
+    /// Menagerie's external URL, including the base path.
     home: String,
     secret: SecretString,
     seal: Seal,
     wire: Wire,
     clock: Clock,
-    /// What it says of itself, with its keys, since it was asked last.
+    /// The cached discovery document and signing keys.
     known: Mutex<Option<Arc<ProviderMetadataWithLogout>>>,
-    /// Why it could not be used the last time.
     trouble: Mutex<Option<String>>,
 }
 
-/// What a browser keeps, encrypted, from the way there to the way back.
+/// State that the browser holds, encrypted, between the redirect and the callback.
 #[derive(Serialize, Deserialize)]
 struct Begun {
     state: String,
@@ -65,7 +63,7 @@ struct Begun {
     at: i64,
 }
 
-/// What the browser brings back.
+/// The query parameters of the callback.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Returned {
@@ -75,7 +73,7 @@ pub struct Returned {
     error_description: Option<String>,
 }
 
-/// What a session needs to be renewed and ended there.
+/// The tokens needed to renew and end a session at the provider.
 #[derive(Serialize, Deserialize)]
 struct Kept {
     refresh: Option<String>,
@@ -83,7 +81,7 @@ struct Kept {
 }
 
 impl Company {
-    /// The provider of a configuration, if it names one. Nobody is asked yet.
+    /// Creates the provider if one is configured, without contacting it.
     pub fn of(config: &Config, clock: Clock) -> Result<Option<Self>, ConfigError> {
         let Some(oidc) = config.oidc.clone() else { return Ok(None) };
         let secret = oidc.read_secret()?;
@@ -99,17 +97,16 @@ impl Company {
         }))
     }
 
-    /// As configured.
     pub const fn config(&self) -> &OidcConfig {
         &self.config
     }
 
-    /// Why it could not be used the last time.
+    /// Returns the reason if the provider was unusable at the last request.
     pub fn trouble(&self) -> Option<String> {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Where to send somebody, and what their browser has to bring back with them.
+    /// Returns the authorisation URL, and the encrypted state that the browser must present at the callback.
     pub async fn begin(&self, next: &str) -> Result<(String, String), Fault> {
         let provider = self.known().await?;
         let client = self.client(&provider)?;
@@ -127,7 +124,7 @@ impl Company {
         Ok((address.into(), self.seal.close(&begun)))
     }
 
-    /// Who came back, and where they wanted to go. An answer that this browser did not ask for is nobody's.
+    /// Handles the callback, and returns the user's identity and the page to redirect to. Rejects a sign-in that this browser didn't start.
     pub async fn arrive(&self, brought: &str, returned: Returned) -> Result<(Arrived, String), Fault> {
         let age = |begun: &Begun| self.clock.now().ms() - begun.at;
         let begun = self
@@ -145,7 +142,7 @@ impl Company {
         Ok((arrived, begun.next))
     }
 
-    /// Asks again who somebody is, by what was kept of their session.
+    /// Refreshes a user's identity from the session's encrypted tokens.
     pub async fn renew(&self, kept: &str) -> Result<Arrived, Fault> {
         let kept: Kept = self.seal.open(kept).ok_or(Fault::Forgotten)?;
         let refresh = RefreshToken::new(kept.refresh.ok_or(Fault::Forgotten)?);
@@ -156,7 +153,7 @@ impl Company {
         self.read_again(&answer, kept.id_token, refresh).await
     }
 
-    /// Revokes the refresh token where the provider offers that, and returns what `leave` needs, short enough for a cookie.
+    /// Revokes the refresh token if the provider supports it. Returns the input for `logout_url`, small enough for a cookie.
     pub async fn sign_out(&self, kept: &str) -> Option<String> {
         let Kept { refresh, id_token } = self.seal.open(kept)?;
         if let Some(refresh) = refresh
@@ -167,7 +164,7 @@ impl Company {
         Some(self.seal.close(&Kept { refresh: None, id_token: if id_token.len() > MAX_HINT_BYTES { String::new() } else { id_token } }))
     }
 
-    /// RFC 7009. The library's metadata lacks the endpoint.
+    /// Revokes a token (RFC 7009). Reads the discovery document itself, because the library's metadata lacks the endpoint.
     async fn revoke(&self, refresh: &str) -> reqwest::Result<()> {
         let discovery = format!("{}/.well-known/openid-configuration", self.config.issuer.trim_end_matches('/'));
         let metadata: serde_json::Value = self.wire.client.get(discovery).send().await?.json().await?;
@@ -181,22 +178,23 @@ impl Company {
         self.wire.client.post(endpoint).form(&form).send().await?.error_for_status().map(drop)
     }
 
-    /// Where somebody ends their session at the provider, if it has such a place.
+    /// Returns the URL that ends the session at the provider, if it supports that.
     pub async fn leave(&self, kept: &str) -> Option<String> {
         let kept: Kept = self.seal.open(kept)?;
         let provider = self.known().await.ok()?;
         token::end_of_session(&provider, &self.config.client_id, &kept.id_token, &format!("{}/login", self.home))
     }
 
-    /// Whether it can be used: for whoever checks a configuration.
+    /// Checks that discovery works, to validate a configuration.
     pub async fn reach(&self) -> Result<(), Fault> {
         self.discover().await.map(drop)
     }
 
-    /// Some providers refuse whoever asks for a scope that they do not know, so a guess is only made of those that they name.
+    /// Returns the scopes to request. The defaults are limited to those advertised, because some providers reject unknown scopes.
     fn scopes(&self, provider: &ProviderMetadataWithLogout) -> Vec<Scope> {
         let offered = |scope: &Scope| provider.scopes_supported().is_none_or(|offered| offered.contains(scope));
-        // Keycloak renews sessions without `offline_access`. With it, it refuses people who lack that role, and its sign-out ends nothing here.
+        // Keycloak renews sessions without `offline_access`. With it, Keycloak rejects users who lack that role, and signing out there
+        // doesn't end the Menagerie session.
         let is_keycloak = provider.authorization_endpoint().url().path().ends_with("/protocol/openid-connect/auth");
         let useful = USEFUL.into_iter().filter(|scope| !(is_keycloak && *scope == "offline_access"));
         match self.config.scopes.as_slice() {
@@ -220,7 +218,7 @@ impl Company {
         }
     }
 
-    /// Reads what the provider says of itself, with the keys that it signs with now.
+    /// Fetches and caches the discovery document and the current signing keys.
     async fn discover(&self) -> Result<Arc<ProviderMetadataWithLogout>, Fault> {
         let issuer = IssuerUrl::new(self.config.issuer.clone()).map_err(Fault::unreadable)?;
         let found = ProviderMetadataWithLogout::discover_async(issuer, &self.wire).await;
@@ -229,7 +227,7 @@ impl Company {
         Ok(found)
     }
 
-    /// An answer of the provider, with a note of whether there is trouble with it.
+    /// Updates `last_failure` from a result. A refused user doesn't count as a provider failure.
     fn told<T>(&self, answer: Result<T, impl Into<Fault>>) -> Result<T, Fault> {
         let answer = answer.map_err(Into::into);
         let trouble = answer.as_ref().err().filter(|fault| !matches!(fault, Fault::Refused(_))).map(ToString::to_string);

@@ -1,4 +1,4 @@
-//! Telling receivers of alerts: one message, one try, in the receiver's protocol and language. What is due, and when to try again, is decided elsewhere.
+//! Sends one notification, once, in the receiver's protocol and language. The caller handles scheduling and retries.
 
 mod alertmanager;
 mod chat;
@@ -20,25 +20,22 @@ use menagerie_routes as routes;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-/// For so long a receiver is waited for.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// Alerts that people are shown of one message; the others are counted.
+/// Maximum alerts listed in a human-readable message. The rest are only counted.
 const LISTED: usize = 20;
 
-/// What one receiver is told at once.
+/// A notification for one receiver.
 pub struct Message<'a> {
-    /// Who.
     pub to: &'a ReceiverConfig,
-    /// The most urgent first; none in a test.
+    /// Most urgent first. Empty for a test message.
     pub alerts: &'a [Alert],
-    /// Where people find Menagerie.
+    /// Menagerie's external origin, for links.
     pub address: String,
-    /// When it is sent.
     pub now: Timestamp,
 }
 
 impl Message<'_> {
-    /// The same for the same content, whichever replica sends it and however often, so that a receiver can tell a repetition.
+    /// Returns an ID derived from the content. It is the same across replicas and retries, so that receivers can deduplicate.
     pub fn id(&self) -> String {
         let mut hash = Sha256::new().chain_update(&self.to.name);
         for alert in self.alerts {
@@ -48,7 +45,7 @@ impl Message<'_> {
         Uuid::from_bytes(std::array::from_fn(|index| hash[index])).to_string()
     }
 
-    /// Tries once, and says what became of it.
+    /// Makes one delivery attempt and returns its outcome.
     pub async fn send(&self) -> Delivery {
         let fault = tokio::time::timeout(PATIENCE, self.speak()).await.unwrap_or(Err(DeliveryFault::Timeout)).err();
         let first = self.alerts.first().map(|alert| (alert.on.clone(), alert.rule, alert.resolved_at.is_some()));
@@ -74,12 +71,11 @@ impl Message<'_> {
         Words::of(self.to.language.as_deref().and_then(Language::from_tag).unwrap_or_default())
     }
 
-    /// An alert in one line.
     fn line(&self, alert: &Alert) -> String {
         self.words().alert_line(&alert.on, alert.rule, alert.resolved_at.is_some())
     }
 
-    /// Why it fired and what to do; of one that is over, for how long it did.
+    /// Describes the cause and the advice, or the duration of a resolved alert.
     fn text(&self, alert: &Alert) -> String {
         let (w, (fact, advice)) = (self.words(), self.words().alert_said(alert, self.now));
         match alert.resolved_at {
@@ -88,18 +84,18 @@ impl Message<'_> {
         }
     }
 
-    /// Where it is looked into.
+    /// Returns the URL of the page for investigating the alert.
     fn link(&self, alert: &Alert) -> String {
         let page = if let Scope::Ensemble(name) = &alert.on { routes::ensemble(name) } else { routes::alerts("") };
         format!("{}{page}", self.address)
     }
 
-    /// Everything for people, each alert in its own way.
+    /// Formats the message body, calling `render` for each listed alert.
     fn listed(&self, say: impl Fn(&Alert) -> String) -> String {
         self.first(LISTED, say)
     }
 
-    /// The same for so many alerts, with a count of the others.
+    /// Formats the first `count` alerts, followed by the number of remaining ones.
     fn first(&self, count: usize, say: impl Fn(&Alert) -> String) -> String {
         let (w, more) = (&self.words().alerts, self.alerts.len().saturating_sub(count) as u64);
         let more = (more > 0).then(|| format!("{}: {}{}", (w.and_more)(more), self.address, routes::alerts("")));

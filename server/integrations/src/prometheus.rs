@@ -1,4 +1,4 @@
-//! Reading from a Prometheus: what the kubelet knows of pods and volumes, and numbers of members from before Menagerie recorded them.
+//! Queries Prometheus for the kubelet's pod and volume metrics, and for member metrics that predate Menagerie's own history.
 
 mod past;
 mod usage;
@@ -11,23 +11,23 @@ use secrecy::ExposeSecret;
 use serde::Deserialize;
 pub use usage::Usages;
 
-/// A page waits for it.
+/// Short, because a page load waits for the query.
 const PATIENCE: Duration = Duration::from_secs(5);
 
 static CLIENT: LazyLock<Client> =
     LazyLock::new(|| Client::builder().redirect(Policy::none()).timeout(PATIENCE).pool_max_idle_per_host(0).build().unwrap_or_default());
 
-/// That of one cluster.
+/// A client for one cluster's Prometheus.
 #[derive(Clone, Copy, Debug)]
 pub struct Prometheus<'a>(pub &'a PrometheusConfig);
 
-/// Why there is no answer. It never names the address, which may hold a password.
+/// A failed query. Never includes the URL, which may contain a password.
 #[derive(Debug, thiserror::Error)]
 pub enum PrometheusError {
-    /// Its token can't be read.
+    /// The token file can't be read.
     #[error(transparent)]
     Token(#[from] ConfigError),
-    /// It did not answer, refused, or is something else.
+    /// The server is unreachable, rejected the query, or isn't Prometheus.
     #[error("could not query Prometheus")]
     Http(#[source] reqwest::Error),
 }
@@ -42,7 +42,7 @@ struct Data {
     result: Vec<Found>,
 }
 
-/// One series: its labels, and its values by seconds since 1970.
+/// A series' labels and samples. Timestamps are Unix seconds.
 #[derive(Deserialize)]
 struct Found {
     metric: HashMap<String, String>,
@@ -60,7 +60,9 @@ impl Prometheus<'_> {
         Ok(answer.await.map_err(|error| PrometheusError::Http(error.without_url()))?.data.result)
     }
 
-    /// Matchers for the series of this cluster whose labels have one of the values. Those are names of Kubernetes, in which only a dot means more.
+    /// Builds matchers for this cluster's series in which each label has one of the given values.
+    ///
+    /// The values are Kubernetes names, so only dots need escaping.
     fn within(self, labels: &[(&str, &[&str])]) -> String {
         let one_of = |(label, values): &(&str, &[&str])| format!("{label}=~{:?}", values.join("|").replace('.', "[.]"));
         let own = Some(self.0.matchers.trim().trim_matches(['{', '}', ','])).filter(|own| !own.is_empty()).map(str::to_owned);
@@ -68,7 +70,7 @@ impl Prometheus<'_> {
     }
 }
 
-/// Nothing for what is no number, as after a division by zero.
+/// Parses a sample. Returns `None` for NaN and infinity, which a division by zero produces.
 fn number(text: &str) -> Option<f64> {
     text.parse().ok().filter(|number: &f64| number.is_finite())
 }

@@ -1,5 +1,7 @@
-//! Alerts, and who is told of them. Receivers stand here and not in Postgres: only whoever runs Menagerie aims it at an address, and they are known while
-//! Postgres is not.
+//! Configuration of alerts and their receivers.
+//!
+//! Receivers aren't stored in Postgres, so that only the administrator of the installation can point Menagerie at a URL, and so that they
+//! are available while Postgres is down.
 
 use std::path::PathBuf;
 
@@ -12,75 +14,72 @@ use url::Url;
 
 use super::{ConfigError, check::wrong, oidc};
 
-/// Both.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AlertsConfig {
     /// Whether rules are evaluated.
     pub enabled: bool,
-    /// Who is told.
     pub receivers: Vec<ReceiverConfig>,
 }
 
-/// One of them.
+/// A destination for alert notifications.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReceiverConfig {
-    /// As pages and the timeline call it.
+    /// The name shown on pages and in the timeline.
     pub name: String,
-    /// What it speaks.
     pub kind: ReceiverKind,
-    /// Its address, which often is a secret itself.
+    /// The URL, which often contains a secret.
     pub url: Option<SecretString>,
-    /// A file that holds it.
+    /// A file with the URL.
     pub url_file: Option<PathBuf>,
-    /// The other instances of Alertmanager. Each must hear of every alert.
+    /// Further Alertmanager instances. Each must receive every alert.
     pub more_urls: Vec<SecretString>,
-    /// The key of a webhook's signature, Alertmanager's token, or the password of SMTP.
+    /// The webhook signing key, Alertmanager token or SMTP password.
     pub secret: Option<SecretString>,
-    /// A file that holds it.
+    /// A file with the secret.
     pub secret_file: Option<PathBuf>,
-    /// The sender of e-mail.
+    /// The e-mail sender.
     pub from: String,
-    /// Its recipients.
+    /// The e-mail recipients.
     pub to: Vec<String>,
-    /// Of which parts of the fleet it hears; of all, without any.
+    /// The scopes to notify about. Empty means the whole fleet.
     pub ensembles: Vec<Scope>,
-    /// Of which ensembles in them.
+    /// Selects ensembles within those scopes.
     pub labels: Selector,
-    /// The least that it hears of.
+    /// The minimum severity.
     pub severity: Severity,
     /// `en` or `zh-Hans`.
     pub language: Option<String>,
-    /// When warnings wait.
+    /// Hours during which warnings are deferred.
     pub quiet: Option<QuietConfig>,
 }
 
-/// What a receiver speaks.
+/// A receiver's protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReceiverKind {
     /// Signed JSON.
     #[default]
     Webhook,
-    /// An incoming webhook of Slack, or of what is like it.
+    /// A Slack-compatible incoming webhook.
     Slack,
-    /// Its API, version 2.
+    /// The Alertmanager API, version 2.
     Alertmanager,
     /// SMTP.
     Email,
-    /// A group robot of DingTalk.
+    /// A DingTalk group robot.
     Dingtalk,
-    /// A custom bot of Feishu or Lark.
+    /// A Feishu or Lark custom bot.
     Feishu,
-    /// A group robot of WeCom.
+    /// A WeCom group robot.
     Wecom,
-    /// A webhook of a workflow in Microsoft Teams.
+    /// A Microsoft Teams workflow webhook.
     Teams,
 }
 
 impl ReceiverKind {
-    /// Its word in the configuration.
+    /// Returns the name used in the configuration.
     pub fn key(self) -> &'static str {
         match self {
             Self::Webhook => "webhook",
@@ -95,15 +94,15 @@ impl ReceiverKind {
     }
 }
 
-/// Hours of each day.
+/// A daily time range.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuietConfig {
-    /// Their beginning.
+    /// The start, inclusive.
     pub from: Time,
-    /// Their end, on the next day where it is earlier.
+    /// The end, exclusive. If it is before `from`, it falls on the next day.
     pub to: Time,
-    /// By its name in the IANA database.
+    /// An IANA time zone name.
     #[serde(with = "jiff::fmt::serde::tz::required")]
     pub time_zone: TimeZone,
 }
@@ -147,12 +146,11 @@ impl AlertsConfig {
 }
 
 impl ReceiverConfig {
-    /// Its address, as it is now. An error never repeats it.
+    /// Reads the current URL. Errors never include it.
     pub fn read_url(&self, key: &str) -> Result<Url, ConfigError> {
         self.parse_url(key, &oidc::read(key, self.url.as_ref(), self.url_file.as_deref())?)
     }
 
-    /// The addresses of its other instances.
     pub fn read_more_urls(&self, key: &str) -> Result<Vec<Url>, ConfigError> {
         self.more_urls.iter().map(|url| self.parse_url(key, url)).collect()
     }
@@ -164,7 +162,7 @@ impl ReceiverConfig {
         url.ok_or_else(|| wrong(key, format!("must be an address that begins with {}:// or {}://", schemes[0], schemes[1])))
     }
 
-    /// Its secret, as it is now, where it has one.
+    /// Reads the current secret, if one is configured.
     pub fn read_secret(&self, key: &str) -> Result<Option<SecretString>, ConfigError> {
         (self.secret.is_some() || self.secret_file.is_some())
             .then(|| oidc::read(key, self.secret.as_ref(), self.secret_file.as_deref()))
@@ -173,7 +171,6 @@ impl ReceiverConfig {
 }
 
 impl QuietConfig {
-    /// Whether a moment is within them.
     pub fn holds(&self, now: Timestamp) -> bool {
         let time = self.time_zone.to_datetime(jiff::Timestamp::from_millisecond(now.ms()).unwrap_or_default()).time();
         if self.from <= self.to { self.from <= time && time < self.to } else { self.from <= time || time < self.to }

@@ -1,4 +1,4 @@
-//! Backups of znodes: of which ensembles, how often, and where to.
+//! Configuration of znode backups: scope, schedule and storage.
 
 use std::path::PathBuf;
 
@@ -12,27 +12,24 @@ use super::{ConfigError, check::wrong, oidc};
 const SECRET: &str = "backup.s3.secret_access_key";
 const AZURE_KEY: &str = "backup.azure.access_key";
 
-/// Without a folder or a bucket there are none.
+/// Backup settings. Backups are disabled unless one of `folder`, `s3`, `gcs` and `azure` is set.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct BackupConfig {
     /// A folder that all replicas share.
     pub folder: Option<PathBuf>,
-    /// A bucket in its place.
     pub s3: Option<BucketConfig>,
-    /// Google Cloud Storage in its place.
     pub gcs: Option<GcsConfig>,
-    /// Azure Blob Storage in its place.
     pub azure: Option<AzureConfig>,
-    /// Hours between two of an ensemble.
+    /// Interval between backups of an ensemble.
     pub every_hours: u16,
-    /// How many of an ensemble are kept.
+    /// Number of backups retained per ensemble.
     pub keep: u16,
-    /// Minutes after which one fails.
+    /// Timeout of one backup.
     pub max_minutes: u16,
-    /// The size of a compressed file at which it fails, in MiB.
+    /// Maximum compressed size. A larger backup fails.
     pub max_mib: u32,
-    /// Of which ensembles.
+    /// The scopes to back up.
     pub ensembles: Vec<Scope>,
 }
 
@@ -40,51 +37,48 @@ pub struct BackupConfig {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct BucketConfig {
-    /// The store's address, without the bucket; empty for Amazon S3.
+    /// The endpoint URL, without the bucket; empty for Amazon S3.
     pub endpoint: String,
-    /// The bucket's name.
     pub bucket: String,
-    /// What every key begins with.
+    /// The prefix of all object keys.
     pub prefix: String,
-    /// Stores without regions need none.
+    /// Optional for stores without regions.
     pub region: Option<String>,
-    /// Whether the bucket is named in the host, and not in the path.
+    /// Whether the bucket name goes in the host name rather than the path.
     pub virtual_hosted: bool,
-    /// Who signs; empty for the identity of the pod or instance.
+    /// Empty to use the identity of the pod or instance.
     pub access_key_id: String,
-    /// A file that holds the secret, one line.
+    /// A one-line file with the secret key.
     pub secret_access_key_file: Option<PathBuf>,
-    /// The secret itself, meant for the environment.
+    /// Inline alternative to `secret_access_key_file`, intended for the environment.
     pub secret_access_key: Option<SecretString>,
 }
 
-/// A bucket of Google Cloud Storage.
+/// A Google Cloud Storage bucket.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct GcsConfig {
-    /// The bucket's name.
     pub bucket: String,
-    /// What every key begins with.
+    /// The prefix of all object keys.
     pub prefix: String,
     /// The JSON key of a service account; absent for the identity of the pod or instance.
     pub service_account_file: Option<PathBuf>,
 }
 
-/// A container of Azure Blob Storage.
+/// An Azure Blob Storage container.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AzureConfig {
     /// The storage account.
     pub account: String,
-    /// The container's name.
     pub container: String,
-    /// What every key begins with.
+    /// The prefix of all blob names.
     pub prefix: String,
-    /// The account's address; empty for Azure's public cloud.
+    /// The account's URL; empty for Azure's public cloud.
     pub endpoint: String,
     /// A file that holds the account's key; without a key, the identity of the pod or instance is used.
     pub access_key_file: Option<PathBuf>,
-    /// The key itself, meant for the environment.
+    /// Inline alternative to `access_key_file`, intended for the environment.
     pub access_key: Option<SecretString>,
 }
 
@@ -140,12 +134,12 @@ impl BackupConfig {
 }
 
 impl BucketConfig {
-    /// Returns the store's address, unless it is Amazon's.
+    /// Returns the custom endpoint, or `None` for Amazon S3.
     pub fn url(&self) -> Result<Option<Url>, ConfigError> {
         parse_endpoint("backup.s3.endpoint", &self.endpoint)
     }
 
-    /// Reads the secret as it is now, if there is one.
+    /// Reads the current secret, if one is configured.
     pub fn read_secret(&self) -> Result<Option<SecretString>, ConfigError> {
         self.has_secret().then(|| oidc::read(SECRET, self.secret_access_key.as_ref(), self.secret_access_key_file.as_deref())).transpose()
     }
@@ -156,12 +150,12 @@ impl BucketConfig {
 }
 
 impl AzureConfig {
-    /// Returns the account's address, unless it is the usual one.
+    /// Returns the custom endpoint, or `None` for Azure's public cloud.
     pub fn url(&self) -> Result<Option<Url>, ConfigError> {
         parse_endpoint("backup.azure.endpoint", &self.endpoint)
     }
 
-    /// Reads the key as it is now, if there is one.
+    /// Reads the current key, if one is configured.
     pub fn read_key(&self) -> Result<Option<SecretString>, ConfigError> {
         let has_key = self.access_key.is_some() || self.access_key_file.is_some();
         has_key.then(|| oidc::read(AZURE_KEY, self.access_key.as_ref(), self.access_key_file.as_deref())).transpose()

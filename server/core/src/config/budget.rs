@@ -1,4 +1,4 @@
-//! How many requests of a minute the intervals allow.
+//! Derives the per-minute request budget from the poll intervals.
 
 use std::time::Duration;
 
@@ -6,24 +6,24 @@ use menagerie_model::ensemble::polling::Budget;
 
 use super::ProbeConfig;
 
-/// What is asked of a member only now and then.
+/// Allowance for requests that a member only gets occasionally.
 const SELDOM: u32 = 5;
-/// A member in trouble, or of an operation, gets so many at least.
+/// Minimum requests per minute allowed for a member that is unhealthy or part of an operation.
 const HURRIED: u32 = 300;
-/// Beyond the steady rate: a burst, the rest of the visit that ends it, and the survey.
+/// Allowance above the sustained rate: one burst, the rest of the poll that exhausts it, and diagnostics.
 const SLACK: u32 = 60;
 
 impl ProbeConfig {
-    /// So many requests may follow each other at once.
+    /// Maximum number of back-to-back requests.
     pub const BURST: u32 = 20;
 
-    /// Of an ensemble. At rest its leader is also asked for the voting view.
+    /// Returns an ensemble's budget. The idle figure includes querying the leader for the voting view.
     pub fn budget(&self, members: usize) -> Budget {
         let members = u32::try_from(members).unwrap_or(u32::MAX);
         Budget { at_rest: self.at_rest() * members + within(self.mntr_interval_ms), ever: (self.steady() + SLACK) * members }
     }
 
-    /// The time that one request uses up of a member's budget.
+    /// Returns the time that one request consumes of a member's budget.
     pub fn request_gap(&self) -> Duration {
         Duration::from_secs(60) / self.steady()
     }
@@ -37,7 +37,7 @@ impl ProbeConfig {
     }
 }
 
-/// Intervals in a minute, each a tenth short.
+/// Returns how many intervals fit in a minute if each is 10 % shorter.
 fn within(interval_ms: u64) -> u32 {
     600_000_u64.div_ceil(interval_ms.saturating_mul(9).max(1)) as u32
 }

@@ -4,9 +4,8 @@ use std::{env, net::SocketAddr, path::PathBuf};
 
 /// The settings of `[[workspace.metadata.leptos]]`, from the environment.
 pub struct CargoLeptos {
-    /// The folder with the page's files.
+    /// The folder of static assets.
     pub site_root: PathBuf,
-    /// The address to listen on.
     pub listen: SocketAddr,
     /// The port that tells browsers to reload. Only `cargo leptos watch` has one.
     pub reload_port: Option<u16>,

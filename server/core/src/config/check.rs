@@ -1,4 +1,4 @@
-//! What a configuration must satisfy beyond its shape. Every error names the key.
+//! Validates the configuration after deserialisation. Every error names the key.
 
 use http::Uri;
 use menagerie_model::{
@@ -10,13 +10,12 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Config, FirstAdminConfig, oidc};
 
-/// A configuration that cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// A key is missing, unknown or of the wrong type. `at` names the key, where there is one, and the file or the environment that it came from.
+    /// A key is missing, unknown or of the wrong type. `location` names the key, if any, and its source (the file or the environment).
     #[error("configuration{at}: {why}")]
     Shape { at: String, why: String },
-    /// A value is of the right type and still wrong.
+    /// A value has the right type but is invalid.
     #[error("configuration key `{key}`: {why}")]
     Value { key: String, why: String },
 }
@@ -44,7 +43,7 @@ fn said(fault: LabelFault) -> String {
     }
 }
 
-/// Characters of a key that nobody guesses.
+/// Shorter encryption keys could be guessed.
 const SHORTEST_KEY: usize = 32;
 
 impl Config {
@@ -55,13 +54,15 @@ impl Config {
         }
     }
 
-    /// The path below which the panel is; empty where it has a host of its own.
+    /// Returns the path prefix of `public_url`; empty if Menagerie is served at the root.
     pub fn base(&self) -> String {
         let url = self.public_url.as_ref().and_then(|url| url.parse::<Uri>().ok());
         url.map_or_else(String::new, |url| url.path().trim_end_matches('/').to_owned())
     }
 
-    /// Where people find it, without a slash at the end. All addresses of a machine are no address; this machine's own name is one.
+    /// Returns the external scheme, host and port, without a trailing slash.
+    ///
+    /// Falls back to the listen address, using `localhost` in place of an unspecified IP.
     pub fn address(&self) -> String {
         let own = || match self.listen.ip().is_unspecified() {
             true => format!("http://localhost:{}", self.listen.port()),
@@ -143,7 +144,7 @@ impl Config {
 }
 
 impl Config {
-    /// The secret that encrypts passwords in Postgres, where one is named. One that could be guessed would encrypt nothing.
+    /// Reads the key that encrypts passwords in Postgres, if one is configured. Rejects a key that is short enough to guess.
     pub fn read_encryption_key(&self) -> Result<Option<SecretString>, ConfigError> {
         let (itself, file) = (self.encryption_key.as_ref(), self.encryption_key_file.as_deref());
         if itself.is_none() && file.is_none() {
@@ -166,7 +167,7 @@ impl FirstAdminConfig {
         oidc::one_of("first_admin.password", self.password.as_ref(), self.password_file.as_deref())
     }
 
-    /// The password; an error where its file cannot be read or is empty.
+    /// Reads the password. Fails if its file is unreadable or empty.
     pub fn read_password(&self) -> Result<SecretString, ConfigError> {
         oidc::read("first_admin.password", self.password.as_ref(), self.password_file.as_deref())
     }

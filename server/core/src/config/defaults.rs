@@ -1,4 +1,4 @@
-//! What holds where nothing is said.
+//! Default configuration values.
 
 use std::net::SocketAddr;
 
@@ -49,7 +49,7 @@ impl Default for ZnodesConfig {
     }
 }
 
-/// What the Kubernetes client says of each request that got no answer is told once by whoever asked.
+/// `kube_client` is off because it logs every failed request, and the caller already reports the failure once.
 impl Default for LogConfig {
     fn default() -> Self {
         Self { format: LogFormat::Json, filter: "info,kube_runtime=warn,kube_client=off,zookeeper_client=warn".into() }
@@ -60,14 +60,14 @@ pub(super) fn listen() -> SocketAddr {
     SocketAddr::from(([127, 0, 0, 1], 8080))
 }
 
-/// As OpenSaola is shipped.
+/// Returns OpenSaola's default namespace.
 pub(super) fn opensaola_namespace() -> String {
     "middleware-operator".into()
 }
 
-/// Those that are supported and have an official image.
+/// Returns the supported versions that have an official image.
 pub(super) fn versions() -> Vec<VersionOffer> {
-    // The first is the default. All but 3.9.7 and 3.8.8 have known vulnerabilities, and stay for programs that ask for them.
+    // The first is the default. All but 3.9.7 and 3.8.8 have known vulnerabilities, and remain for API clients that request them.
     ["3.9.7", "3.9.5", "3.9.4", "3.8.8", "3.8.6"]
         .map(|v| VersionOffer { version: v.into(), image: format!("docker.io/library/zookeeper:{v}"), driver: DriverKind::StatefulSet })
         .into()

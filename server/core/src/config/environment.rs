@@ -1,5 +1,6 @@
-//! Keys from the environment: `MENAGERIE_PROBE__TIMEOUT_MS`, and `MENAGERIE_CLUSTERS__0__NAME` for one of a list. What is typed there is text; where a key wants
-//! something else it is read as TOML would, so that a password of digits stays a password.
+//! Reads keys from environment variables such as `MENAGERIE_PROBE__TIMEOUT_MS`, or `MENAGERIE_CLUSTERS__0__NAME` for a list element.
+//!
+//! A value is parsed like TOML only if its key rejects a string, so that an all-digit password stays a string.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -14,21 +15,20 @@ use figment::{
 use serde::de::DeserializeOwned;
 
 const PREFIX: &str = "MENAGERIE_";
-/// A list grows by one at a time, so this is more than anybody has.
+/// Lists grow one element at a time, so no real configuration reaches this.
 const LONGEST_LIST: usize = 1_000;
 
-/// The variables that are keys, by their path.
+/// The configuration variables, by key path.
 #[derive(Clone, Debug)]
 pub(super) struct Environment {
     typed: BTreeMap<Vec<String>, String>,
-    /// What lists hold that a file began.
+    /// The file's values, so that variables can modify its lists.
     file: Dict,
-    /// Keys that want something else than text.
     values: BTreeSet<Vec<String>>,
 }
 
 impl Environment {
-    /// Those whose first part is a key: other programs' variables share the prefix (the cache of the build, the tests' cluster).
+    /// Reads the variables whose first segment is a known key. Unrelated ones share the prefix (build cache, test cluster).
     pub fn read(is_key: impl Fn(&str) -> bool) -> Self {
         let variables = env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
         Self::of(variables, is_key)
@@ -43,7 +43,7 @@ impl Environment {
         Self { typed, file: Dict::new(), values: BTreeSet::new() }
     }
 
-    /// What the file and then the environment say. `last` is put above both.
+    /// Merges the environment over the file, calls `apply_overrides`, and deserialises the result.
     pub fn extract<T: DeserializeOwned>(mut self, file: Figment, last: impl Fn(Figment) -> Figment) -> Result<T, Box<Error>> {
         self.file = file.extract()?;
         loop {
@@ -59,7 +59,7 @@ impl Environment {
     }
 
     fn value(&self, path: &[String], text: &str) -> Value {
-        // Never fails: what is nothing else is a string.
+        // Parsing never fails: it falls back to a string.
         match text.parse() {
             Ok(value @ Value::String(..)) => value,
             Ok(value) if self.values.contains(path) => value,
@@ -77,7 +77,7 @@ impl Provider for &Environment {
         let mut all = Dict::new();
         for (path, text) in &self.typed {
             let [first, rest @ ..] = path.as_slice() else { continue };
-            // A list replaces the whole one of the file, so it begins as that.
+            // Merging replaces a list entirely, so start from the file's list.
             let of_file = || self.file.get(first).filter(|value| matches!(value, Value::Array(..))).cloned();
             let place = all.entry(first.clone()).or_insert_with(|| of_file().unwrap_or_else(|| Dict::new().into()));
             put(place, rest, self.value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
@@ -86,7 +86,7 @@ impl Provider for &Environment {
     }
 }
 
-/// Puts a value where its path leads; what is on the way is made.
+/// Inserts `value` at `path`, creating intermediate tables and list elements.
 fn put(place: &mut Value, path: &[String], value: Value) -> Result<(), String> {
     let [next, rest @ ..] = path else {
         *place = value;

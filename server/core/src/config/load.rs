@@ -1,4 +1,4 @@
-//! Reading the configuration: a file, then the environment, then flags. The last that names a key decides.
+//! Loads the configuration from a file, the environment and flags. Later sources override earlier ones.
 
 use std::{
     net::SocketAddr,
@@ -17,7 +17,7 @@ use super::{
 };
 
 impl ClusterConfig {
-    /// One context of a kubeconfig, and nothing else said.
+    /// Creates a cluster with default settings for a kubeconfig context.
     pub fn of_context(name: String, kubeconfig: PathBuf, context: String) -> Self {
         Self {
             name,
@@ -30,7 +30,7 @@ impl ClusterConfig {
     }
 }
 
-/// The keys of the first level.
+/// The top-level keys.
 const KEYS: [&str; 21] = [
     "listen",
     "metrics_listen",
@@ -56,21 +56,21 @@ const KEYS: [&str; 21] = [
 ];
 
 impl Config {
-    /// Reads the file, then the environment, then the flags, and checks the whole.
+    /// Loads and validates the configuration.
     pub fn load(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
         let config = Self::read(file, listen)?;
         config.check()?;
         Ok(config)
     }
 
-    /// The same for what needs nothing but the database: no cluster has to be named.
+    /// Loads the configuration for commands that only need the database. No cluster is required.
     pub fn load_for_database(file: Option<&Path>) -> Result<Self, ConfigError> {
         let config = Self::read(file, None)?;
         config.check_database()?;
         Ok(config)
     }
 
-    /// For a person's own machine: plain HTTP, a calm log, and an administrator who signs in by a link.
+    /// Returns the configuration for a user's own machine: plain HTTP, little logging, and an administrator who signs in with a link.
     pub fn for_one_person(listen: SocketAddr, database_url: SecretString, clusters: Vec<ClusterConfig>) -> Self {
         let password = rand::random::<[u64; 4]>().map(|part| part.to_string()).concat();
         Self {
@@ -112,7 +112,7 @@ impl Config {
 mod tests {
     use super::*;
 
-    /// The table of keys, as `(key, default)`.
+    /// Parses the table in `docs/install.md` into `(key, default)` pairs.
     fn manual() -> Vec<(&'static str, &'static str)> {
         let rows = include_str!("../../../../docs/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
         rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
@@ -132,7 +132,7 @@ mod tests {
             rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(typed.clone()).collect();
         let (mut written, mut plain) = (load(&said), load(&typed));
         assert!(said.len() > 25, "{said:?}");
-        // The manual shows the first of them.
+        // The docs only show the first version.
         plain.versions.truncate(1);
         written.versions.truncate(1);
         assert_eq!(format!("{written:?}"), format!("{plain:?}"));

@@ -1,4 +1,4 @@
-//! The company's own sign-in: an OpenID Connect provider.
+//! Configuration of OpenID Connect sign-in.
 
 use std::path::{Path, PathBuf};
 
@@ -8,36 +8,37 @@ use serde::Deserialize;
 
 use super::{Config, ConfigError, check::wrong};
 
-/// The provider, and what is read from what it says.
+/// The provider and the claims to read.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OidcConfig {
-    /// Its address as it names itself, `https://login.example/realms/ops`: `/.well-known/openid-configuration` lies below.
+    /// The issuer URL as the provider reports it, such as `https://login.example/realms/ops`. Discovery appends
+    /// `/.well-known/openid-configuration`.
     pub issuer: String,
-    /// The client that was registered there, with the address PUBLIC_URL/login/company/back.
+    /// The client registered with the redirect URI `PUBLIC_URL/login/company/back`.
     pub client_id: String,
-    /// A file that holds the client's secret, one line.
+    /// A one-line file with the client secret.
     #[serde(default)]
     pub client_secret_file: Option<PathBuf>,
-    /// The secret itself, meant for the environment.
+    /// Inline alternative to `client_secret_file`, intended for the environment.
     #[serde(default)]
     pub client_secret: Option<SecretString>,
-    /// What people call it, for the button: `Acme`.
+    /// The provider's name on the sign-in button, such as `Acme`.
     #[serde(default = "name")]
     pub name: String,
-    /// What is asked for beside `openid`; without any, what is useful of that which the provider offers.
+    /// Scopes to request besides `openid`. If empty, the useful ones that the provider supports are requested.
     #[serde(default)]
     pub scopes: Vec<String>,
-    /// The claim with the groups, also within others: `realm_access.roles`.
+    /// The claim that lists groups. It may be nested: `realm_access.roles`.
     #[serde(default = "groups_claim")]
     pub groups_claim: String,
     /// The claim that names a new account.
     #[serde(default = "name_claim")]
     pub name_claim: String,
-    /// Seconds after which the provider is asked again who somebody is: so soon other groups count, and a person who left is out.
+    /// Interval at which a user's identity is refreshed. Group changes and removed users take effect within this time.
     #[serde(default = "renew_s")]
     pub renew_s: u32,
-    /// Hours after the last sign-in or renewal for which roles from groups count, also for tokens.
+    /// How long roles from groups stay valid after the last sign-in or renewal. Also applies to tokens.
     #[serde(default = "groups_valid_hours")]
     pub groups_valid_hours: u16,
 }
@@ -91,13 +92,12 @@ impl OidcConfig {
         one_of("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
     }
 
-    /// The client's secret.
     pub fn read_secret(&self) -> Result<SecretString, ConfigError> {
         read("oidc.client_secret", self.client_secret.as_ref(), self.client_secret_file.as_deref())
     }
 }
 
-/// Says that a secret is given as a file or as itself, and not twice.
+/// Checks that a secret is set either inline or as a file, but not both.
 pub(super) fn one_of(key: &str, itself: Option<&SecretString>, file: Option<&Path>) -> Result<(), ConfigError> {
     match (itself, file) {
         (None, None) => Err(wrong(format!("{key}_file"), format!("give a file, or the secret itself as `{key}`"))),
@@ -106,7 +106,7 @@ pub(super) fn one_of(key: &str, itself: Option<&SecretString>, file: Option<&Pat
     }
 }
 
-/// The secret; an error where its file cannot be read or is empty.
+/// Reads an inline or file-based secret. Fails if the file is unreadable or empty.
 pub(super) fn read(key: &str, itself: Option<&SecretString>, file: Option<&Path>) -> Result<SecretString, ConfigError> {
     let text = match (itself, file) {
         (Some(secret), _) => return Ok(secret.clone()),

@@ -1,8 +1,8 @@
-//! What a person's own environment says beside the configuration.
+//! Standard environment variables of the local user.
 
 use std::{env, path::PathBuf};
 
-/// The files of `KUBECONFIG`, or `~/.kube/config`.
+/// Returns the files in `KUBECONFIG`, or `~/.kube/config`.
 pub fn kubeconfigs() -> Vec<PathBuf> {
     match env::var_os("KUBECONFIG").filter(|paths| !paths.is_empty()) {
         Some(paths) => env::split_paths(&paths).filter(|path| !path.as_os_str().is_empty()).collect(),
@@ -10,7 +10,7 @@ pub fn kubeconfigs() -> Vec<PathBuf> {
     }
 }
 
-/// Where programs are.
+/// Returns the directories in `PATH`.
 pub fn program_folders() -> Vec<PathBuf> {
     env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect()
 }

@@ -1,4 +1,4 @@
-//! A Prometheus that scrapes a cluster.
+//! Configuration of the Prometheus server that scrapes a cluster.
 
 use std::path::PathBuf;
 
@@ -8,15 +8,14 @@ use url::Url;
 
 use super::{Config, ConfigError, check::wrong, oidc};
 
-/// Where it is.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PrometheusConfig {
     /// The name of the cluster.
     pub cluster: String,
-    /// Its address, without `/api/v1`. It may hold a name and a password.
+    /// The base URL, without `/api/v1`. It may contain a user name and password.
     pub url: SecretString,
-    /// Matchers that choose the cluster, where it has several: `cluster="alpha"`.
+    /// Label matchers that select the cluster if the server scrapes several: `cluster="alpha"`.
     #[serde(default)]
     pub matchers: String,
     /// A file with a bearer token.
@@ -28,14 +27,13 @@ pub struct PrometheusConfig {
 }
 
 impl PrometheusConfig {
-    /// The token, as it is now.
+    /// Reads the current token, if one is configured.
     pub fn read_token(&self) -> Result<Option<SecretString>, ConfigError> {
         self.token_file.as_deref().map(|file| oidc::read("prometheus.token", None, Some(file))).transpose()
     }
 }
 
 impl Config {
-    /// That of a cluster.
     pub fn prometheus_of(&self, cluster: &str) -> Option<&PrometheusConfig> {
         self.prometheus.iter().find(|one| one.cluster == cluster)
     }

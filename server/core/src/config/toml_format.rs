@@ -1,4 +1,4 @@
-//! TOML for figment. Its own feature `toml` would compile a second, older parser beside the one that Leptos brings.
+//! A TOML format for figment. Its `toml` feature would compile a second, older parser besides the one that Leptos uses.
 
 use std::path::Path;
 
@@ -24,7 +24,7 @@ impl Format for Toml {
     }
 }
 
-/// Windows PowerShell writes UTF-16, with a byte order mark.
+/// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
 fn decode(bytes: Vec<u8>) -> Result<String, String> {
     let unit = match bytes[..] {
         [0xff, 0xfe, ..] => u16::from_le_bytes,

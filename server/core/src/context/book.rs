@@ -1,5 +1,7 @@
-//! Who may do what now, in memory: all accounts with their bindings, and all tokens. It follows Postgres within a second and stays as it was
-//! while Postgres is away. Nobody who is not in it can do anything.
+//! An in-memory cache of all accounts, bindings and tokens.
+//!
+//! It follows Postgres within a second, and keeps its contents while Postgres is unavailable. An account that isn't in it has no
+//! permissions.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -10,7 +12,7 @@ use menagerie_model::{
 use tokio::sync::watch;
 use uuid::Uuid;
 
-/// Everything that decides about people and programs, as of one revision.
+/// The authorisation data of all users and service accounts at one revision.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Book {
     /// The revision in Postgres.
@@ -21,42 +23,34 @@ pub struct Book {
     pub tokens: HashMap<[u8; 32], TokenEntry>,
 }
 
-/// An account.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AccountEntry {
-    /// Its name.
     pub name: String,
-    /// Who stands behind it.
     pub kind: AccountKind,
-    /// What it may do.
     pub bindings: Vec<Binding>,
 }
 
-/// A token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TokenEntry {
-    /// Its id.
     pub id: Uuid,
-    /// Its name and hint, as the audit keeps them.
+    /// The name and hint, as recorded in the audit log.
     pub label: String,
-    /// Whose it is.
     pub account: Uuid,
-    /// What it gives at most.
+    /// The upper bound on the token's permissions.
     pub limit: Binding,
-    /// When it ends.
     pub expires_at: Timestamp,
 }
 
-/// How an actor came in.
+/// How an actor authenticated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Via {
-    /// By a web session: SHA-256 of its id.
+    /// A web session: the SHA-256 of its ID.
     Session([u8; 32]),
-    /// By a token: SHA-256 of its secret, and its name and hint.
+    /// A token: the SHA-256 of its secret, and its label.
     Token([u8; 32], String),
 }
 
-/// One actor's entry in the book, followed as the book changes.
+/// A live view of one actor's entry in the [`AccessCache`].
 #[derive(Clone, Debug)]
 pub struct Access {
     book: watch::Receiver<Arc<Book>>,
@@ -65,22 +59,19 @@ pub struct Access {
 }
 
 impl Access {
-    /// The account's access, as it came in.
     pub const fn new(book: watch::Receiver<Arc<Book>>, account: Uuid, via: Via) -> Self {
         Self { book, account, via }
     }
 
-    /// The account.
     pub const fn account(&self) -> Uuid {
         self.account
     }
 
-    /// How it came in.
     pub const fn via(&self) -> &Via {
         &self.via
     }
 
-    /// The token behind it, as the audit names it.
+    /// Returns the token's label for the audit log.
     pub fn token(&self) -> Option<&str> {
         match &self.via {
             Via::Session(_) => None,
@@ -88,7 +79,7 @@ impl Access {
         }
     }
 
-    /// What it may do now: nothing once the account is disabled or the token revoked.
+    /// Returns the current permissions, which are empty once the account is disabled or the token is revoked.
     pub fn rights(&self) -> Rights {
         let book = self.book.borrow();
         let Some(account) = book.accounts.get(&self.account) else { return Rights::default() };
@@ -102,12 +93,11 @@ impl Access {
         }
     }
 
-    /// Returns the rights of another account.
+    /// Returns the permissions of another account.
     pub fn rights_of(&self, account: Uuid) -> Rights {
         Rights::new(self.book.borrow().accounts.get(&account).map(|account| account.bindings.clone()).unwrap_or_default())
     }
 
-    /// The token's id.
     pub fn token_id(&self) -> Option<Uuid> {
         match &self.via {
             Via::Session(_) => None,
@@ -115,7 +105,7 @@ impl Access {
         }
     }
 
-    /// When the token ends; web sessions end elsewhere.
+    /// Returns the token's expiry. The expiry of web sessions is handled elsewhere.
     pub fn ends_at(&self) -> Option<Timestamp> {
         match &self.via {
             Via::Session(_) => None,
@@ -123,7 +113,7 @@ impl Access {
         }
     }
 
-    /// Wakes when anybody's access changed.
+    /// Returns a receiver that is notified when any account's access changes.
     pub fn watch(&self) -> watch::Receiver<Arc<Book>> {
         self.book.clone()
     }

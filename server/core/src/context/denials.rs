@@ -1,5 +1,4 @@
-//! What was refused to whom, on its way to the audit. The decision does not wait for Postgres, and who knocks a thousand times is noted once
-//! a minute.
+//! Queues denied requests for the audit log, so that authorisation doesn't wait for Postgres. Repeats within a minute are dropped.
 
 use std::{
     collections::HashMap,
@@ -11,32 +10,29 @@ use menagerie_model::{EnsembleName, access::Verb};
 use tokio::sync::mpsc;
 use uuid::Uuid;
 
-/// The same refusal is noted again after this.
+/// Time after which an identical denial is recorded again.
 const AGAIN: Duration = Duration::from_secs(60);
-/// Refusals that wait to be written, and that are remembered; more are dropped, and the drop is logged.
+/// Maximum number of denials waiting to be written. Further ones are dropped with a warning.
 const WAITING: usize = 256;
 const REMEMBERED: usize = 4_096;
 
 type Key = (Uuid, Verb, Option<EnsembleName>);
 
-/// A refusal.
+/// A denied request.
 #[derive(Clone, Debug)]
 pub struct Denial {
-    /// Who, by name.
+    /// The account's name.
     pub actor: String,
-    /// The token behind it.
+    /// The label of the token, if one was used.
     pub token: Option<String>,
-    /// What was asked.
     pub verb: Verb,
-    /// On which ensemble.
     pub ensemble: Option<EnsembleName>,
-    /// From where.
+    /// The client's address.
     pub origin: String,
-    /// Under which request.
     pub request_id: String,
 }
 
-/// Where refusals are handed in. Cloning is cheap: every request's context has one.
+/// The sending side of the denial queue. Cheap to clone, since every request context has one.
 #[derive(Clone, Debug)]
 pub struct Denials(Arc<Desk>);
 
@@ -47,13 +43,12 @@ struct Desk {
 }
 
 impl Denials {
-    /// A way for refusals, and its other end.
     pub fn channel() -> (Self, mpsc::Receiver<Denial>) {
         let (sender, receiver) = mpsc::channel(WAITING);
         (Self(Arc::new(Desk { sender, noted: Mutex::default() })), receiver)
     }
 
-    /// Hands a refusal in, unless the same one was a moment ago. Answers whether it was handed in.
+    /// Queues a denial unless an identical one was seen recently. Returns whether it was queued.
     pub fn note(&self, account: Uuid, denial: Denial) -> bool {
         let key = (account, denial.verb, denial.ensemble.clone());
         self.is_new(key)

@@ -22,7 +22,7 @@ pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
             b'\\' if is_in_string => drop(bytes.next()),
             b'"' => is_in_string = !is_in_string,
             _ if is_in_string => {}
-            // A node of a B-tree, a new `Vec`, and one more value.
+            // Approximate sizes of a B-tree node, a new `Vec` and one more value.
             b'{' => parsed_bytes += 640,
             b'[' => parsed_bytes += 128,
             b',' => parsed_bytes += 64,
@@ -32,7 +32,7 @@ pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
     if parsed_bytes / 20 > max_text_bytes { Err(ZnodeFault::File(FileFault::TooManyValues)) } else { Ok(()) }
 }
 
-/// Whether a first line is one of JSON lines.
+/// Returns whether `text` is a line of Menagerie's JSON lines export.
 pub fn is_own_line(text: &str) -> bool {
     text.starts_with('{') && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
 }
@@ -99,7 +99,7 @@ struct Entries {
 }
 
 impl Entries {
-    /// serde_json limits the depth.
+    /// Adds the znodes in `value` recursively. serde_json limits the depth.
     fn read(&mut self, value: Value) -> Result<()> {
         match value {
             Value::Array(items) => items.into_iter().try_for_each(|item| self.read(item)),
@@ -143,7 +143,7 @@ fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
     Ok(json!({ "path": path, "base64": base64(fields, "content")?, "acl": acl(fields, "acls", entry)? }))
 }
 
-/// An unknown key may hold data, which must not be dropped.
+/// Returns the object's fields. Rejects unknown keys, because they may hold data that would be lost.
 fn only_keys<'a>(value: &'a Value, name: &str, known: &[&str]) -> Result<&'a Map<String, Value>> {
     let fields = value.as_object().ok_or_else(|| wrong_value(name))?;
     match fields.keys().find(|key| !known.contains(&key.as_str())) {

@@ -1,4 +1,4 @@
-//! The lines of a file: unpacked, in UTF-8 or UTF-16, with any line ends.
+//! Splits a file into lines. Handles gzip, UTF-8, UTF-16 and all line endings.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
@@ -7,7 +7,7 @@ use menagerie_model::znode::change::{FileFault, ZnodeFault};
 
 use super::{Limits, Result, at_line, too_large};
 
-/// Enough for the mark of a tar archive.
+/// Long enough to include tar's magic number.
 const HEAD_BYTES: u64 = 512;
 const GZIP: &[u8] = &[0x1f, 0x8b];
 const ARCHIVES: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
@@ -30,7 +30,7 @@ pub struct Lines<'a> {
     encoding: Encoding,
     limits: Limits,
     number: u32,
-    /// Whether a line feed that comes next belongs to the last line.
+    /// Whether the last unit was a CR, so that a following LF belongs to the same line ending.
     is_after_return: bool,
 }
 
@@ -84,14 +84,14 @@ impl<'a> Lines<'a> {
             _ => char::decode_utf16(bytes.chunks(2).map(|two| u16::from_le_bytes([two[0], two[1]]))).map(|c| c.ok()).collect(),
         };
         let mut text = text.ok_or_else(|| at_line(self.number, ZnodeFault::File(FileFault::Encoding)))?;
-        // Also in the middle, where files were concatenated.
+        // Concatenated files have byte order marks in the middle too.
         if text.starts_with('\u{feff}') {
             text.remove(0);
         }
         Ok(Some(Line { number: self.number, text }))
     }
 
-    /// Copies what is buffered, up to the end of the line.
+    /// Copies buffered bytes up to the end of the line.
     fn copy_plain_bytes(&mut self, line: &mut Vec<u8>) -> io::Result<()> {
         let buffered = self.source.fill_buf()?;
         let length = buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());

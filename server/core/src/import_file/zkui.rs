@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::{Line, Result, Tree, at_line, too_large};
 
-/// Bytes of the parents' paths. One long line can name hundreds of them.
+/// Limit on the total length of implied parent paths. One long line can imply hundreds of them.
 const MAX_PARENT_BYTES: usize = 8 << 20;
 
 pub fn read(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {

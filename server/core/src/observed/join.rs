@@ -1,5 +1,7 @@
-//! An ensemble is what its members say it is. Their committed configuration names its servers; here the pods are found that it means, whoever made them,
-//! and what was read of them as several is put together as one.
+//! Merges workloads that form one ensemble.
+//!
+//! The committed configuration defines an ensemble. This module matches its servers to pods, regardless of what created them, and joins the
+//! parts that were observed separately.
 
 use std::{cmp::Reverse, sync::Arc};
 
@@ -10,7 +12,8 @@ use menagerie_model::{
 
 use super::{Committed, EVENTS, ObservedEnsemble, ObservedMember};
 
-/// Gives the members the ids and roles that the configuration has for them. A convention told them before, and not every chart keeps to it.
+/// Replaces the members' IDs and roles with those in the configuration. The initial ones come from a convention that not every chart
+/// follows.
 pub fn identify(observed: &mut Arc<ObservedEnsemble>, config: &Committed) {
     let told = ids(observed, config);
     let known = observed.members.iter().map(|member| (member.myid, member.peer_type));
@@ -20,7 +23,7 @@ pub fn identify(observed: &mut Arc<ObservedEnsemble>, config: &Committed) {
     }
 }
 
-/// Who is not in the configuration goes on in the count of the pods that are made with it.
+/// Returns each member's ID and role. For a member that isn't in the configuration, continues the numbering of its sibling pods.
 fn ids(observed: &ObservedEnsemble, config: &Committed) -> Vec<(MyId, PeerType)> {
     let found: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| server(observed, member, config)).collect();
     let counted = |member: &ObservedMember| {
@@ -46,18 +49,18 @@ fn server(observed: &ObservedEnsemble, member: &ObservedMember, config: &Committ
     config.servers().find(is_it).map(|(myid, _, role)| (myid, role))
 }
 
-/// Whether the configuration names one of its members.
+/// Returns whether the configuration lists any of the ensemble's members.
 pub fn is_named(observed: &ObservedEnsemble, config: &Committed) -> bool {
     observed.members.iter().any(|member| server(observed, member, config).is_some())
 }
 
-/// Whether it has a server that is none of these members.
+/// Returns whether the configuration lists a server that isn't among the members.
 pub fn names_others(observed: &ObservedEnsemble, config: &Committed) -> bool {
     let found = observed.members.iter().filter(|member| server(observed, member, config).is_some()).count();
     found < config.servers().count()
 }
 
-/// Whether the configuration names none of these members, and no server but those of the other ensemble.
+/// Returns whether the configuration lists no member of `observed`, and only members of `other`.
 pub fn is_of_another(observed: &ObservedEnsemble, config: &Committed, other: &ObservedEnsemble) -> bool {
     place(observed) == place(other) && !is_named(observed, config) && !names_others(other, config)
 }
@@ -66,15 +69,17 @@ fn place(observed: &ObservedEnsemble) -> (&str, &str) {
     (&observed.name.cluster, &observed.name.namespace)
 }
 
-/// Whether the other one belongs to the ensemble that told this configuration: both must be named in it, and in what the other one told, too, if it did.
-/// What an operator's object declares stays as it was declared.
+/// Returns whether `other` is part of the ensemble that reported `config`.
+///
+/// Both must be listed in `config`, and `observed` also in `other_config` if there is one. Ensembles declared by an operator's object are
+/// never joined.
 pub fn kin(observed: &ObservedEnsemble, config: &Committed, other: &ObservedEnsemble, theirs: Option<&Committed>) -> bool {
     let plain = observed.size.is_none() && other.size.is_none();
     let agree = || is_named(observed, config) && is_named(other, config) && theirs.is_none_or(|theirs| is_named(observed, theirs));
     plain && place(observed) == place(other) && agree()
 }
 
-/// Puts the part first after which the whole is named: the one with the most voters, of equals the one with the lowest id.
+/// Sorts the part that names the ensemble first: the one with the most voters, then the one with the lowest ID.
 pub fn arrange(parts: &mut [Arc<ObservedEnsemble>]) {
     parts.sort_by_cached_key(|part| {
         let voters = part.members.iter().filter(|member| member.peer_type == PeerType::Participant);
@@ -82,7 +87,7 @@ pub fn arrange(parts: &mut [Arc<ObservedEnsemble>]) {
     });
 }
 
-/// The parts as one ensemble. What cannot be said of all is said of the first.
+/// Merges the parts into one ensemble. Fields that can't be combined come from the first part.
 pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
     let (first, others) = parts.split_first()?;
     let mut whole = ObservedEnsemble::clone(first);
@@ -101,13 +106,13 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         whole.volumes_go_by = whole.volumes_go_by.take().or_else(|| part.volumes_go_by.clone());
         whole.volumes_go_with_members = whole.volumes_go_with_members.take().or_else(|| part.volumes_go_with_members.clone());
         whole.client_endpoint = whole.client_endpoint.take().or_else(|| part.client_endpoint.clone());
-        // Of one part that rests the members are absent, and the whole does not rest.
+        // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are just absent.
         whole.stopped = whole.stopped.take().filter(|_| part.stopped.is_some());
         if part.driver == DriverKind::Foreign {
             whole.driver = DriverKind::Foreign;
         }
     }
-    // Services that select all parts lead to one ensemble.
+    // A Service that selects several parts of one ensemble isn't shared.
     whole.shared_services.retain(|(_, set)| !parts.iter().any(|part| part.stateful_set.as_ref() == Some(set)));
     whole.events.sort_by_key(|event| Reverse(event.at));
     whole.events.truncate(EVENTS);

@@ -1,21 +1,20 @@
-//! What the last lines of a member's log say of why it does not serve.
+//! The reason why a member isn't serving, according to the end of its log.
 
 use menagerie_model::{MyId, ServerFault};
 
-/// Nothing where no line is known.
+/// The parsed log tail. Empty if no line was recognised.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LastWords {
     pub fault: Option<ServerFault>,
-    /// Servers that it tried to reach in vain, each as it was tried last. One that is down cannot be reached, so that this alone is no fault.
+    /// The last failed connection attempt for each peer. This alone isn't a fault, since the peer may be down.
     pub unreached: Vec<Unreached>,
 }
 
-/// A server that could not be reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unreached {
     pub myid: MyId,
-    /// As the list of servers has it.
+    /// The host as it appears in the server list.
     pub host: String,
-    /// What the name resolved to; `None` where it did not.
+    /// The resolved address; `None` if resolution failed.
     pub address: Option<String>,
 }

@@ -1,26 +1,26 @@
-//! Whether a member's tree differs from the leader's, by ZooKeeper's own digests.
+//! Detects from ZooKeeper's digests whether a member's tree differs from the leader's.
 
 use menagerie_model::Zxid;
 
-/// A member counts the transactions after which its tree was another one than the leader's, for as long as its server runs. While it catches up it may
-/// count many and be like the others again: one that differs goes on counting with every transaction.
+/// A member's count of transactions after which its tree differed from the leader's, since the server started.
+///
+/// The count may jump during a catch-up that ends consistently. A member that has really diverged counts every further transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mismatches {
     count: u64,
-    /// Where the member stood.
+    /// The member's zxid when the count was read.
     zxid: Zxid,
-    /// Whether it differs, as far as is known.
     pub differ: bool,
 }
 
 impl Mismatches {
-    /// What the count says now that the member stands there.
+    /// Returns the state after reading `count` at `zxid`.
     pub fn told(before: Option<Self>, count: u64, zxid: Zxid) -> Self {
         let differ = match before {
-            // What it counted before anybody looked, or before its server started anew, may be of a catch-up that ended well.
+            // Mismatches from before the first poll or a server restart may be from a catch-up that ended well.
             None => false,
             Some(before) if count != before.count => count > before.count,
-            // Transactions have passed without another one.
+            // Transactions were applied without a new mismatch.
             Some(before) if zxid > before.zxid && zxid.counter() > 0 => false,
             Some(before) => before.differ,
         };

@@ -1,8 +1,8 @@
-//! What is mounted into a member's pods, and where its server writes: together they tell whether its data outlives the pod.
+//! Determines from a pod's mounts and the server's directories whether a member's data outlives the pod.
 
 use menagerie_model::ensemble::storage::{Place, Storage};
 
-/// The folder below `dataDir` and `dataLogDir` that a server names when it is asked.
+/// The suffix that a server appends to `dataDir` and `dataLogDir` when it reports them.
 const VERSION: &str = "/version-2";
 
 /// Where a server keeps its snapshots and its transaction log.
@@ -13,40 +13,40 @@ pub struct Directories {
 }
 
 impl Directories {
-    /// Both, without the folder of the format's version, which a server adds to either.
+    /// Strips the format version suffix from both paths.
     pub fn new(data: &str, log: &str) -> Self {
         let plain = |path: &str| path.strip_suffix(VERSION).unwrap_or(path).to_owned();
         Self { data: plain(data), log: plain(log) }
     }
 
-    /// Both in one folder.
+    /// Uses one directory for both snapshots and the log.
     pub fn one(path: &str) -> Self {
         Self::new(path, path)
     }
 }
 
-/// Something that is mounted into the server's container.
+/// A mount in the ZooKeeper container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
     pub path: String,
     pub place: Place,
 }
 
-/// What a member's pods have mounted where a server can write.
+/// The writable mounts of a member's current and next pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mounts {
-    /// Of the pod that is there.
+    /// The mounts of the existing pod.
     pub now: Option<Vec<Mount>>,
-    /// Of the pod that would come after it, by the template, where that is seen.
+    /// The mounts in the pod template, if it is known.
     pub next: Option<Vec<Mount>>,
-    /// Where the server writes, as far as its image and its variables say.
+    /// The directories inferred from the image and the environment variables.
     pub usual: Option<Directories>,
-    /// Claims of the member that are not the one of its data.
+    /// The member's claims other than its data claim.
     pub beside: Vec<String>,
 }
 
 impl Mounts {
-    /// Where data and log lie. What the member told goes before what its image usually does.
+    /// Returns where the snapshots and the log are stored. Directories reported by the member override `default_dirs`.
     pub fn storage(&self, told: Option<&Directories>) -> Storage {
         let (data, log) = match told.or(self.usual.as_ref()) {
             Some(directories) => (self.place(&directories.data), self.place(&directories.log)),
@@ -55,7 +55,9 @@ impl Mounts {
         Storage { data, log, beside: self.beside.clone() }
     }
 
-    /// What the next pod does not find where this one has it is in doubt: the data stays on its volume, and the server starts without it.
+    /// Returns the storage of a directory.
+    ///
+    /// It is unknown if the next pod mounts something else there: the data would stay on its volume, but the server would start without it.
     fn place(&self, directory: &str) -> Place {
         let at = |mounts: &Option<Vec<Mount>>| mounts.as_ref().map(|mounts| place(mounts, directory));
         match (at(&self.now), at(&self.next)) {
@@ -65,14 +67,14 @@ impl Mounts {
         }
     }
 
-    /// Without a word about directories there is no doubt only where nothing that is mounted outlives the pod.
+    /// Returns the storage when the directories are unknown. It is only certain if no mount outlives the pod.
     fn anywhere(&self) -> Place {
         let all_go = |mounts: &Vec<Mount>| mounts.iter().all(|mount| mount.place == Place::Pod);
         if self.now.as_ref().or(self.next.as_ref()).is_some_and(all_go) { Place::Pod } else { Place::Unknown }
     }
 }
 
-/// The innermost mount around a directory; without one it is the container's own.
+/// Returns the storage of the innermost mount that contains `directory`, or else the container's file system.
 fn place(mounts: &[Mount], directory: &str) -> Place {
     let around = mounts.iter().filter(|mount| is_within(directory, &mount.path));
     around.max_by_key(|mount| mount.path.trim_end_matches('/').len()).map_or(Place::Pod, |mount| mount.place.clone())

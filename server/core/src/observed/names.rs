@@ -1,17 +1,16 @@
-//! The names under which the members of an ensemble know each other. By them a server of the committed configuration is told from others, whatever
-//! its id and whoever made its pod.
+//! Matches hosts in the committed configuration to pods, regardless of the server's ID and of what created the pod.
 
-/// How others can name a pod.
+/// The DNS names that refer to a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// Its own host name, which stands before that of a headless Service.
+    /// The pod's host name, which precedes the name of a headless Service.
     pub host: String,
-    /// Services that lead to it and to no other pod.
+    /// Services that select only this pod.
     pub services: Vec<String>,
 }
 
 impl Names {
-    /// Whether a host of a list of servers is this pod, which lies in that namespace and has that address.
+    /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and IP address.
     pub fn fit(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
         let mut labels = host.split('.');
         let (first, second, third) = (labels.next().unwrap_or_default(), labels.next(), labels.next());

@@ -1,28 +1,28 @@
-//! How the servers of an ensemble are started, as far as their objects say.
+//! The servers' startup options, as inferred from the Kubernetes objects.
 
 use menagerie_model::{MyId, ensemble::finding::SkippedBy};
 
-/// Nothing is said of what is not known.
+/// Startup options. Unknown ones have their default value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Startup {
-    /// The heap of a server in MiB; of several the smallest.
+    /// The smallest heap among the servers, in MiB.
     pub heap_mb: Option<u32>,
     /// The heap and the memory limit in MiB, of a container whose heap is at least its limit.
     pub heap_above_limit: Option<(u32, u32)>,
-    /// Who has them check no ACL, where they are known not to.
+    /// The source of the setting that disables ACL checks, if they are known to be off.
     pub acls_skipped: Option<SkippedBy>,
     /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
     pub copies_open: bool,
-    /// Their port for clients with TLS, where they have another without.
+    /// The TLS client port, if there is also a plaintext one.
     pub secure_port: Option<u16>,
-    /// Ports that may take clients by TLS if the usual one is closed, the likeliest first.
+    /// Ports that may accept TLS clients if the usual port is closed, most likely first.
     pub tls_candidates: Vec<u16>,
-    /// The voters that a variable lists, if all of them are pods of its one StatefulSet.
+    /// The voters listed in an environment variable, if all of them are pods of the ensemble's only StatefulSet.
     pub listed_voters: Vec<MyId>,
 }
 
 impl Startup {
-    /// Of two parts of one ensemble: what is wrong with either is wrong with the whole.
+    /// Combines two parts of an ensemble. A problem in either applies to the result.
     pub fn with(self, other: Self) -> Self {
         Self {
             heap_mb: self.heap_mb.into_iter().chain(other.heap_mb).min(),

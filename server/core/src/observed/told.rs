@@ -1,58 +1,57 @@
-//! What members told of the ensemble as a whole.
+//! The ensemble configuration as reported by its members.
 
 use menagerie_model::{EnsembleName, MyId, Timestamp, Votes, ensemble::member::PeerType};
 use serde::{Deserialize, Serialize};
 
-/// What members told of the ensemble as a whole. It outlives the pods that told it.
+/// Ensemble-wide facts reported by members. They outlive the pods that reported them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Told {
     /// The committed configuration (`/zookeeper/config`, 3.5.3 on).
     pub config: Option<Committed>,
-    /// The voting view as it was told last (AdminServer `voting_view`, 3.6 on), and when.
+    /// The last reported voting view (AdminServer `voting_view`, since 3.6), and its time.
     pub view: Option<(Timestamp, Vec<MyId>)>,
-    /// The ensemble whose servers the committed configuration names, where it names none of its own.
+    /// The other ensemble whose servers the committed configuration lists, if it lists none of this one's.
     pub list_of: Option<String>,
 }
 
 impl Told {
-    /// The host under which the other members know a voter.
+    /// Returns a server's host in the committed configuration.
     pub fn host(&self, myid: MyId) -> Option<&str> {
         self.config.as_ref()?.servers().find(|(server, ..)| *server == myid).map(|(_, host, _)| host)
     }
 }
 
-/// A committed configuration.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Committed {
     /// When it was read.
     #[serde(skip, default = "at_no_time")]
     pub at: Timestamp,
-    /// Those who vote, each with the host under which the others know it.
+    /// Each voter's ID and host.
     pub voters: Vec<(MyId, String)>,
-    /// Those who do not, in the same way.
+    /// Each observer's ID and host.
     pub observers: Vec<(MyId, String)>,
-    /// How much each voter counts.
+    /// The voters' weights.
     pub votes: Votes,
 }
 
 impl Committed {
-    /// Every server with its host, and whether it votes.
+    /// Returns each server's ID, host and role.
     pub fn servers(&self) -> impl Iterator<Item = (MyId, &str, PeerType)> {
         let voters = self.voters.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Participant));
         voters.chain(self.observers.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Observer)))
     }
 }
 
-/// A committed configuration as it was read before this panel started.
+/// A committed configuration that was read before this replica started.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Remembered {
     pub name: EnsembleName,
-    /// Of the object that gave the ensemble its name.
+    /// The UID of the object that the ensemble is named after.
     pub uid: String,
     pub config: Committed,
 }
 
-/// It is kept beside the configuration.
+/// Returns a placeholder, because the real time is stored separately from the configuration.
 const fn at_no_time() -> Timestamp {
     Timestamp::from_ms(0)
 }

@@ -17,7 +17,7 @@ use tokio::io::AsyncWriteExt;
 use self::transport::Transport;
 use super::{Archive, Content};
 
-/// The smallest part that S3 takes. All parts but the last have this size, as R2 requires; a smaller file goes in one request.
+/// S3's minimum part size. All parts but the last have this size, as R2 requires. A smaller file is sent in one request.
 const PART_BYTES: usize = 5 << 20;
 const PARALLEL_PARTS: usize = 2;
 const RETRY: RetryConfig = RetryConfig {
@@ -25,7 +25,7 @@ const RETRY: RetryConfig = RetryConfig {
     max_retries: 5,
     retry_timeout: Duration::from_secs(60),
 };
-/// What stores without regions expect.
+/// The region that stores without regions expect.
 const DEFAULT_REGION: &str = "us-east-1";
 
 /// The settings of one kind of store.
@@ -134,7 +134,7 @@ impl Archive for Bucket {
     }
 }
 
-/// Keeps only the status and the error code. Addresses may be signed, and the body of an error may repeat the signed request.
+/// Keeps only the status and the error code, because URLs may be signed and an error body may echo the signed request.
 fn redact(error: &(dyn Error + 'static)) -> io::Error {
     let causes = || successors(Some(error), |&error| error.source());
     let root = causes().last().unwrap_or(error).to_string();

@@ -16,10 +16,9 @@ use tokio_util::io::ReaderStream;
 
 use super::{Archive, Content};
 
-/// How the names of files begin that are being written, and after how long nobody writes them any more.
+/// The name prefix of files that are still being written.
 const PART: &str = ".menagerie-part";
 const ABANDONED: Duration = Duration::from_secs(3_600);
-/// Bytes that are read at a time.
 const PIECE: usize = 64 << 10;
 
 pub struct Folder(pub PathBuf);
@@ -36,7 +35,7 @@ impl Archive for Folder {
         while let Some(bytes) = content.try_next().await? {
             file.write_all(&bytes).await?;
         }
-        // Only this tells of a last write that failed.
+        // Only `flush` reports a failure of the last write.
         file.flush().await?;
         file.sync_all().await?;
         part.persist(&path)?;
@@ -55,7 +54,7 @@ impl Archive for Folder {
     }
 }
 
-/// What a replica left when it was killed.
+/// Removes temporary files left by a replica that was killed.
 async fn remove_abandoned(folder: &Path) -> io::Result<()> {
     let mut entries = fs::read_dir(folder).await?;
     while let Some(entry) = entries.next_entry().await? {

@@ -1,33 +1,28 @@
-//! Who somebody is, by what the provider claims of them.
+//! Extracts a user's identity from the provider's claims.
 
 use serde_json::{Map, Value};
 
 use super::OidcConfig;
 
-/// Longest name of an account, and most of somebody's groups that count: a provider is asked by every company, and some are very large.
+/// Account names and group lists are capped, because some organisations are very large.
 const NAME: usize = 100;
 const GROUPS: usize = 1_000;
 
-/// Somebody whom the provider knows.
+/// A user authenticated by the provider.
 #[derive(Clone, Debug)]
 pub struct Arrived {
-    /// The provider that says so.
     pub issuer: String,
-    /// The person's id there, which is never given again.
+    /// The user's ID at the provider, which is never reassigned.
     pub subject: String,
-    /// What they are called.
     pub name: String,
-    /// Their groups there.
     pub groups: Vec<String>,
-    /// All that was claimed.
     pub claims: Map<String, Value>,
-    /// What renews and ends the session, encrypted.
+    /// The tokens that renew and end the session.
     pub kept: String,
-    /// Whether it can be renewed.
     pub renews: bool,
 }
 
-/// A claim by its name, or by its way through other claims: `realm_access.roles`.
+/// Looks up a claim by name, or by a dotted path such as `realm_access.roles`.
 pub(super) fn claim<'a>(claims: &'a Map<String, Value>, name: &str) -> Option<&'a Value> {
     claims.get(name).or_else(|| {
         let (first, rest) = name.split_once('.')?;
@@ -35,7 +30,7 @@ pub(super) fn claim<'a>(claims: &'a Map<String, Value>, name: &str) -> Option<&'
     })
 }
 
-/// The groups, which some providers write as one text where there is one.
+/// Returns the user's groups. Some providers send a single group as a string.
 pub(super) fn groups(claims: &Map<String, Value>, config: &OidcConfig) -> Vec<String> {
     let listed = match claim(claims, &config.groups_claim) {
         Some(Value::Array(groups)) => groups.iter().filter_map(Value::as_str).collect(),
@@ -49,7 +44,7 @@ pub(super) fn groups(claims: &Map<String, Value>, config: &OidcConfig) -> Vec<St
     groups
 }
 
-/// What somebody is called; at last by their id.
+/// Returns the user's name, falling back to the subject ID.
 pub(super) fn name(claims: &Map<String, Value>, config: &OidcConfig) -> String {
     let said = |name: &str| claim(claims, name)?.as_str().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned);
     let name = [config.name_claim.as_str(), "preferred_username", "email", "name", "sub"].into_iter().find_map(said);

@@ -1,4 +1,4 @@
-//! Why somebody could not come in by the company's sign-in.
+//! Errors of OpenID Connect sign-in and renewal.
 
 use std::error::Error;
 
@@ -6,30 +6,27 @@ use openidconnect::{
     ClaimsVerificationError, DiscoveryError, RequestTokenError, StandardErrorResponse, core::CoreErrorResponseType as Code,
 };
 
-/// What went wrong.
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
-    /// The provider does not answer.
     #[error("no answer: {0}")]
     Silent(String),
-    /// It answers what no provider should: mostly a wrong address, or a client that it does not know.
+    /// The response is invalid, usually because of a wrong URL or an unknown client.
     #[error("{0}")]
     Unreadable(String),
-    /// It refuses this person or this session, in its own words.
+    /// The provider refused this user or session. Holds its message.
     #[error("refused: {0}")]
     Refused(String),
-    /// It answers a renewal with an error that may be about this person, or may pass.
+    /// A renewal failed with an error that may be specific to this user, or may be transient.
     #[error("fails: {0}")]
     Failing(String),
     /// A renewal gave new tokens, but no user info.
     #[error("{cause}")]
     NoUserInfo {
-        /// The new tokens, encrypted.
+        /// The new tokens.
         kept: String,
-        /// Why.
         cause: String,
     },
-    /// This browser did not begin a sign-in, or too long ago.
+    /// The sign-in wasn't started in this browser or has expired, or the session has no usable refresh token.
     #[error("this browser began no sign-in, or too long ago")]
     Forgotten,
 }
@@ -40,7 +37,7 @@ impl Fault {
     }
 }
 
-/// The last cause says most: `invalid certificate` behind `request failed`.
+/// Joins an error with its sources. The last is the most specific, such as `invalid certificate` after `request failed`.
 fn causes(error: &dyn Error) -> String {
     let mut said = error.to_string();
     let mut source = error.source();
@@ -66,20 +63,21 @@ impl From<DiscoveryError<reqwest::Error>> for Fault {
 type TokenError = RequestTokenError<reqwest::Error, StandardErrorResponse<Code>>;
 
 impl Fault {
-    /// Judges a failed renewal. dex calls a revoked refresh token `invalid_request`, where the standard has `invalid_grant`.
+    /// Classifies a failed renewal. dex reports a revoked refresh token as `invalid_request` instead of the standard `invalid_grant`.
     pub(super) fn of_renewal(error: TokenError, status: u16) -> Self {
         match &error {
             RequestTokenError::ServerResponse(said) if status >= 500 => Self::Failing(said.to_string()),
             RequestTokenError::ServerResponse(said) if status == 400 && *said.error() == Code::InvalidRequest => {
                 Self::Refused(said.to_string())
             }
-            // Such as 403 `access_denied` for a blocked person. An error about the client would sign everybody out.
+            // For example, 403 `access_denied` for a blocked user. Errors about the client are excluded, because they would sign out all
+            // users.
             RequestTokenError::ServerResponse(said)
                 if !matches!(said.error(), Code::InvalidGrant | Code::InvalidClient | Code::UnauthorizedClient) && status != 429 =>
             {
                 Self::Failing(said.to_string())
             }
-            // A gateway's 502 to 504 is an outage, which signs nobody out.
+            // A gateway's 502 to 504 is an outage, and must not sign users out.
             RequestTokenError::Parse(..) | RequestTokenError::Other(_) if status == 500 => Self::Failing(causes(&error)),
             _ => error.into(),
         }

@@ -1,4 +1,4 @@
-//! Reading tokens: whose signature, for whom, until when. A provider changes its keys now and then, so an unknown one is asked for once more.
+//! Verifies the signature, audience and expiry of ID tokens. Providers rotate their keys, so an unknown key triggers one more discovery.
 
 use std::{collections::HashMap, str::FromStr as _};
 
@@ -15,10 +15,10 @@ use tracing::warn;
 
 use super::{Arrived, Client, Company, Fault, Kept, claims};
 
-/// So far the provider's clock may be away from ours.
+/// Allowed clock skew between the provider and this replica.
 const LEEWAY_MS: i64 = 60_000;
 
-/// What a provider says of somebody beside the standard's claims.
+/// Non-standard claims.
 #[derive(Debug, Serialize, Deserialize)]
 struct Others {
     #[serde(flatten)]
@@ -28,7 +28,7 @@ struct Others {
 impl AdditionalClaims for Others {}
 
 impl Company {
-    /// Who came, by the answer to their code.
+    /// Verifies a token response and returns the user's identity.
     pub(super) async fn read(&self, answer: &CoreTokenResponse, nonce: Option<&str>) -> Result<Arrived, Fault> {
         let token = answer
             .id_token()
@@ -52,10 +52,10 @@ impl Company {
             warn!("{cause}");
             drop(self.told::<()>(Err(Fault::Unreadable(cause))));
         } else if lacks_groups || claims::claim(&claims, &self.config.name_claim).is_none() {
-            // Many providers keep a token small and tell the rest when they are asked.
+            // Many providers keep tokens small and serve the other claims from the user info endpoint.
             match self.asked(&client, answer, &subject).await {
                 Ok(more) => claims = more.into_iter().chain(claims).collect(),
-                // A renewal must not take the groups away for this.
+                // A failed user info request must not remove the groups during a renewal.
                 Err(fault) if lacks_groups && nonce.is_none() => return Err(self.without_user_info(&fault, answer, token.to_string())),
                 Err(fault) => warn!("could not ask the company's sign-in for user info: {fault}"),
             }
@@ -68,7 +68,6 @@ impl Company {
         Fault::NoUserInfo { kept: self.seal.close(&Kept { refresh, id_token }), cause: fault.to_string() }
     }
 
-    /// Somebody by what is claimed of them, with what their session needs later.
     fn arrived(&self, subject: &SubjectIdentifier, claims: Map<String, Value>, answer: &CoreTokenResponse, id_token: String) -> Arrived {
         let refresh = answer.refresh_token().map(|token| token.secret().clone());
         Arrived {
@@ -82,7 +81,7 @@ impl Company {
         }
     }
 
-    /// The same by the answer to a renewal, in which a provider may leave out what has not changed.
+    /// Returns the identity from a refresh response, in which the provider may omit unchanged tokens.
     pub(super) async fn read_again(&self, answer: &CoreTokenResponse, id_token: String, refresh: RefreshToken) -> Result<Arrived, Fault> {
         let mut answer = answer.clone();
         if answer.refresh_token().is_none() {
@@ -101,7 +100,7 @@ impl Company {
         Ok(self.arrived(&subject, claims, &answer, id_token))
     }
 
-    /// Whose token it is, if it is good.
+    /// Verifies an ID token and returns its subject.
     fn verified(&self, client: &Client, token: &CoreIdToken, nonce: Option<&str>) -> Result<SubjectIdentifier, ClaimsVerificationError> {
         let now = DateTime::<Utc>::from_timestamp_millis(self.clock.now().ms() - LEEWAY_MS).unwrap_or_default();
         // Zitadel adds its project to the audience.
@@ -114,7 +113,7 @@ impl Company {
         Ok(token.claims(&verifier, is_asked)?.subject().clone())
     }
 
-    /// What the provider says when it is asked about somebody; nothing where it cannot be asked.
+    /// Fetches the user info claims. Returns none if the provider has no such endpoint.
     async fn asked(&self, client: &Client, answer: &CoreTokenResponse, subject: &SubjectIdentifier) -> Result<Map<String, Value>, Fault> {
         let Ok(asked) = client.user_info(answer.access_token().clone(), Some(subject.clone())) else { return Ok(Map::new()) };
         let told: Result<UserInfoClaims<Others, CoreGenderClaim>, _> = asked.request_async(&self.wire).await;
@@ -122,14 +121,14 @@ impl Company {
     }
 }
 
-/// All claims of a token, as they are written in it.
+/// Decodes all claims of a token without verifying it.
 fn written(token: &CoreIdToken) -> Map<String, Value> {
     let text = token.to_string();
     let claims = text.split('.').nth(1).and_then(|claims| URL_SAFE_NO_PAD.decode(claims).ok());
     claims.and_then(|claims| serde_json::from_slice(&claims).ok()).unwrap_or_default()
 }
 
-/// Where a browser ends the session that a token stands for, and comes back from.
+/// Builds the provider's logout URL for the session of `id_token`.
 pub(super) fn end_of_session(provider: &ProviderMetadataWithLogout, client: &str, id_token: &str, back: &str) -> Option<String> {
     let end = provider.additional_metadata().end_session_endpoint.clone()?;
     let back = PostLogoutRedirectUrl::new(back.to_owned()).ok()?;
@@ -153,7 +152,7 @@ mod tests {
     use super::*;
 
     const ISSUER: &str = "https://login.example";
-    /// Signs nothing but what is made here.
+    /// A key used only by these tests.
     const KEY: &str =
         "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIEgbxVrL4if0ctrTjLr6QBayeEEux95D1Rxq4lop+qLL\n-----END PRIVATE KEY-----\n";
 
@@ -183,7 +182,7 @@ mod tests {
         CoreEdDsaPrivateSigningKey::from_ed25519_pem(KEY, Some(JsonWebKeyId::new(id.into()))).unwrap()
     }
 
-    /// A token that ended so many seconds ago.
+    /// Creates a token that expired `expired_s` seconds ago.
     fn token(ended_s: i64, audience: &str, signed_by: &str) -> CoreIdToken {
         let end = DateTime::from_timestamp(Clock.now().ms() / 1_000 - ended_s, 0).unwrap();
         let person = StandardClaims::new(SubjectIdentifier::new("mei".into()));

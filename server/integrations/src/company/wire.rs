@@ -1,4 +1,4 @@
-//! Requests to the provider. Redirects are not followed: an answer from elsewhere is not the provider's.
+//! The HTTP client for the provider. It doesn't follow redirects, because a response from another host can't be trusted.
 
 use std::{
     sync::{
@@ -12,18 +12,18 @@ use futures::future::BoxFuture;
 use openidconnect::{AsyncHttpClient, HttpRequest, HttpResponse};
 use reqwest::{Client, Error, redirect::Policy};
 
-/// For so long one answer is waited for. Somebody sits in front of the browser meanwhile.
+/// Timeout of one request. A user is waiting in the browser.
 const PATIENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug)]
 pub(super) struct Wire {
     pub client: Client,
-    /// The library's errors lack it.
+    /// Recorded because the library's errors omit the status.
     last_status: Arc<AtomicU16>,
 }
 
 impl Wire {
-    /// Returns a copy with a status of its own.
+    /// Returns a copy that tracks `last_status` separately.
     pub fn fork(&self) -> Self {
         Self { client: self.client.clone(), last_status: Arc::default() }
     }
@@ -34,7 +34,7 @@ impl Wire {
 }
 
 impl Default for Wire {
-    /// Proxies and certificates are those of the environment.
+    /// Uses the environment's proxies and certificates.
     fn default() -> Self {
         let client = Client::builder().redirect(Policy::none()).timeout(PATIENCE).build();
         Self { client: client.unwrap_or_default(), last_status: Arc::default() }

@@ -1,4 +1,4 @@
-//! Alerts for Alertmanager, which ends those that it does not hear of again.
+//! Sends alerts to Alertmanager, which resolves those that aren't repeated.
 
 use futures::future::join_all;
 use menagerie_model::{
@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{Message, http};
 
-/// An alert stands for so long without being repeated: longer than Menagerie takes to restart.
+/// How long an alert stays active without being repeated. Longer than a restart of Menagerie.
 const STANDS: i64 = 10 * MINUTE;
 const PATH: &str = "/api/v2/alerts";
 
@@ -28,7 +28,7 @@ async fn send_to(message: &Message<'_>, mut url: Url, token: Option<&SecretStrin
         "annotations": { "summary": message.words().alerts.test_message },
         "startsAt": message.now.rfc3339(), "endsAt": message.now.plus_ms(2 * MINUTE).rfc3339(),
     });
-    // Of one with the same labels the last counts, and what fires stands first in a message.
+    // Among alerts with equal labels the last wins, and a message lists firing alerts first.
     let alerts = message.alerts.iter().rev().map(|alert| told(message, alert));
     let request = http::post(url, Value::from_iter(alerts.chain(message.alerts.is_empty().then_some(test))).to_string());
     http::sent(token.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()))).await.map(drop)

@@ -9,9 +9,8 @@ use serde_json::{Value, json};
 
 use super::{Message, http};
 
-/// WeCom's limit for a text.
 const WECOM_BYTES: usize = 2_048;
-/// Below the limits of the others for a whole request, which start at 20 kB.
+/// Below the other services' request size limits, the lowest of which is 20 kB.
 const MAX_BYTES: usize = 16_000;
 
 pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option<SecretString>) -> Result<(), DeliveryFault> {
@@ -26,7 +25,7 @@ pub(super) async fn feishu(message: &Message<'_>, url: Url, secret: Option<Secre
     let mut body = json!({ "msg_type": "text", "content": { "text": text(message, MAX_BYTES) } });
     if let Some(secret) = secret {
         let now_s = (message.now.ms() / 1_000).to_string();
-        // Feishu takes this text as the key, and signs nothing.
+        // Feishu uses this string as the key, and signs an empty message.
         body["sign"] = sign(&format!("{now_s}\n{}", secret.expose_secret()), "").into();
         body["timestamp"] = now_s.into();
     }
@@ -39,7 +38,7 @@ pub(super) async fn wecom(message: &Message<'_>, url: Url) -> Result<(), Deliver
 
 pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), DeliveryFault> {
     let text = text(message, MAX_BYTES);
-    // A TextBlock would read Markdown.
+    // A TextBlock would be parsed as Markdown.
     let block = |line: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": line }] });
     let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(block).collect();
     let link = message.alerts.first().map(|alert| json!({ "type": "Action.OpenUrl", "title": "Menagerie", "url": message.link(alert) }));
@@ -67,7 +66,7 @@ pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryFault
 /// Lists as many alerts as fit, and counts the others.
 fn text(message: &Message<'_>, max_bytes: usize) -> String {
     let say = |alert: &_| format!("{}\n{}\n{}", message.line(alert), message.text(alert), message.link(alert));
-    // Tags and at signs would call people.
+    // Tags and `@` would mention users.
     let with = |count| message.first(count, say).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
     let fitting = (2..=super::LISTED).rev().map(with).find(|text| text.len() <= max_bytes);
     let mut text = fitting.unwrap_or_else(|| with(1));

@@ -1,4 +1,4 @@
-//! Plain text by SMTP.
+//! Sends plain text e-mail over SMTP.
 
 use lettre::{
     AsyncSmtpTransport, AsyncTransport, Tokio1Executor,
@@ -17,13 +17,13 @@ pub(super) async fn send(message: &Message<'_>, mut url: Url, password: Option<S
     let mail = mail(message).ok_or(DeliveryFault::Misconfigured)?;
     let plain = url.clone();
     let chooses_tls = url.scheme() == "smtp" && url.query().is_none();
-    // A password travels without TLS only where the address says so itself.
+    // A password is only sent without TLS if the URL explicitly allows it.
     let has_user = !url.username().is_empty();
     if chooses_tls {
         url.set_query(Some(if has_user { "tls=required" } else { "tls=opportunistic" }));
     }
     match deliver(&transport(message, &url, password)?, &mail).await {
-        // Relays in a cluster often offer STARTTLS with a certificate that nobody signed.
+        // In-cluster relays often offer STARTTLS with a self-signed certificate.
         Err(DeliveryFault::Certificate | DeliveryFault::Unreachable) if chooses_tls && !has_user => {
             deliver(&transport(message, &plain, None)?, &mail).await
         }
@@ -39,7 +39,7 @@ fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
         server = server.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }
-    // The library's default is `[127.0.0.1]`, which Google's relay refuses. A path in the address names another.
+    // The library's default EHLO name is `[127.0.0.1]`, which Google's relay rejects. A path in the URL overrides the name.
     let own_name = Url::parse(&message.address).ok().and_then(|address| address.domain().map(str::to_owned));
     if let Some(name) = own_name.filter(|_| url.path().len() <= 1) {
         server = server.hello_name(ClientId::Domain(name));
@@ -47,7 +47,9 @@ fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -
     Ok(server.build())
 }
 
-/// The library gives up at the first refused recipient, so each gets a try of their own then. One that accepts makes it a success, unless another may still.
+/// Sends the mail, retrying each recipient separately after a rejection, because the library stops at the first one.
+///
+/// Succeeds if any recipient is accepted and none failed temporarily.
 async fn deliver(server: &Transport, mail: &lettre::Message) -> Result<(), DeliveryFault> {
     let (envelope, text) = (mail.envelope(), mail.formatted());
     let Err(error) = server.send_raw(envelope, &text).await else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! One POST. Redirects are not followed.
+//! HTTP POST for receivers. Redirects are not followed.
 
 use std::{error::Error, sync::LazyLock, time::Duration};
 
@@ -9,23 +9,23 @@ use tokio::time::timeout;
 const MAX_BODY_BYTES: usize = 16 << 10;
 const BODY_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Proxies and certificates are those of the environment. Messages are too rare for connections to be worth keeping.
+/// Uses the environment's proxies and certificates. Messages are too rare to justify pooling connections.
 static CLIENT: LazyLock<Client> =
     LazyLock::new(|| Client::builder().redirect(Policy::none()).pool_max_idle_per_host(0).build().unwrap_or_default());
 
-/// JSON for an address.
+/// Builds a POST request with a JSON body.
 pub(super) fn post(url: Url, json: String) -> RequestBuilder {
     CLIENT.post(url).header(CONTENT_TYPE, "application/json").body(json)
 }
 
-/// Returns the beginning of the answer, if its status is a success.
+/// Sends the request and returns the start of the response body. Fails unless the status is 2xx.
 pub(super) async fn sent(request: RequestBuilder) -> Result<Vec<u8>, DeliveryFault> {
     let mut answer = request.send().await.map_err(|error| fault(&error))?;
     if !answer.status().is_success() {
         return Err(DeliveryFault::Refused(answer.status().as_u16()));
     }
     let mut body = Vec::new();
-    // The status stands, whatever becomes of the body.
+    // The status counts even if the body can't be read.
     let read = async {
         while body.len() < MAX_BODY_BYTES
             && let Ok(Some(chunk)) = answer.chunk().await
@@ -38,7 +38,7 @@ pub(super) async fn sent(request: RequestBuilder) -> Result<Vec<u8>, DeliveryFau
 }
 
 fn fault(error: &reqwest::Error) -> DeliveryFault {
-    // The error itself names the address; its causes do not.
+    // The error itself contains the URL, but its sources don't.
     let causes: Vec<String> = std::iter::successors(error.source(), |cause| (*cause).source()).map(ToString::to_string).collect();
     tracing::debug!("could not send a message: {}", causes.join(": "));
     match error {

@@ -1,4 +1,4 @@
-//! Text for an incoming webhook of Slack, which Mattermost and Rocket.Chat take, too.
+//! Sends to a Slack incoming webhook. Mattermost and Rocket.Chat accept the same format.
 
 use menagerie_model::alert::DeliveryFault;
 use reqwest::Url;
@@ -10,11 +10,11 @@ pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), Delivery
     let text =
         message.listed(|alert| format!("<{}|{}>\n{}", message.link(alert), plain(&message.line(alert)), plain(&message.text(alert))));
     let answer = http::sent(http::post(url, json!({ "text": text, "unfurl_links": false }).to_string())).await?;
-    // People enter the addresses of other chat services here.
+    // Users also configure other chat services' URLs as Slack receivers.
     chat::check_code(&answer, &["errcode", "code"])
 }
 
-/// What Kubernetes or a log said makes no link and calls nobody.
+/// Escapes text from Kubernetes or a log, so that it can't create links or mentions.
 fn plain(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('@', "@\u{200b}")
 }

@@ -1,4 +1,4 @@
-//! JSON for programs, signed as Standard Webhooks are, so that their libraries verify it.
+//! Sends JSON signed according to Standard Webhooks, so that its libraries can verify it.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
@@ -27,7 +27,7 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
     let body = json!({ "type": if alerts.is_empty() { "test" } else { "alerts" }, "timestamp": message.now.rfc3339(), "alerts": alerts })
         .to_string();
     let signature = signature(secret.expose_secret(), &format!("{id}.{seconds}.{body}")).ok_or(DeliveryFault::Misconfigured)?;
-    // People enter the addresses of chat robots here. Other programs may mean anything by `code`.
+    // Users also configure chat bot URLs as webhooks. For other receivers, `code` may mean anything.
     let error_keys: &[&str] = if url.path().starts_with("/open-apis/bot/") { &["code"] } else { &["errcode"] };
     chat::check_code(
         &http::sent(
@@ -38,7 +38,7 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
     )
 }
 
-/// A secret is its own bytes, or Base64 after `whsec_`.
+/// Signs the payload. The key is the secret's bytes, or its Base64 content after a `whsec_` prefix.
 fn signature(secret: &str, signed: &str) -> Option<String> {
     let key = secret.strip_prefix("whsec_").map_or_else(|| Ok(secret.into()), |encoded| STANDARD.decode(encoded)).ok()?;
     Some(format!("v1,{}", STANDARD.encode(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &key), signed.as_bytes()))))

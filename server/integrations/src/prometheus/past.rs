@@ -1,4 +1,4 @@
-//! Numbers of members from ZooKeeper's own Prometheus provider, with the prefix `zk_` that OpenSaola's package adds or without it.
+//! Reads member metrics exported by ZooKeeper's Prometheus provider, with or without the `zk_` prefix that OpenSaola's package adds.
 
 use futures::future::try_join_all;
 use menagerie_model::{
@@ -9,12 +9,12 @@ use menagerie_model::{
 use super::{Prometheus, PrometheusError, number};
 
 impl Prometheus<'_> {
-    /// What it has of the intervals of a series, for these pods of a namespace.
+    /// Fetches the metrics of these pods for the time range and step of `template`.
     pub async fn past(self, namespace: &str, pods: &[(&str, MyId)], like: &Series) -> Result<Series, PrometheusError> {
         let names: Vec<&str> = pods.iter().map(|(pod, _)| *pod).collect();
         let (within, step) = (self.within(&[("namespace", &[namespace]), ("pod", &names)]), like.step_ms / 1_000);
         let ask = async |(metric, query): (Metric, String)| {
-            // A value is of the interval that ends with it.
+            // A sample covers the interval that ends at its timestamp.
             let form = [("query", query), ("start", like.at(1).rfc3339()), ("end", like.span().end.rfc3339()), ("step", step.to_string())];
             self.ask("query_range", &form).await.map(|found| (metric, found))
         };

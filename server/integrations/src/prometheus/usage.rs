@@ -1,4 +1,4 @@
-//! What pods and volumes use, from the series of the kubelet and of kube-state-metrics.
+//! Reads the resource usage of pods and volumes from kubelet and kube-state-metrics series.
 
 use std::{
     collections::HashMap,
@@ -16,7 +16,7 @@ use super::{Found, Prometheus, PrometheusError, number};
 /// Values by namespace and name.
 type Values = HashMap<(String, String), f64>;
 
-/// Of all pods and claims in some namespaces.
+/// The usage of all pods and claims in a set of namespaces.
 #[derive(Debug, Default)]
 pub struct Usages {
     cpu: Reading,
@@ -26,22 +26,22 @@ pub struct Usages {
     growth: Reading,
 }
 
-/// The last answer to one query.
+/// The latest result of one query.
 #[derive(Debug, Default)]
 struct Reading {
     values: Values,
     read_at: Option<Instant>,
 }
 
-/// For so long values stand while their query fails: a restart of Prometheus ends no alert.
+/// How long values are retained while their query fails, so that a Prometheus restart doesn't resolve alerts.
 const KEPT: Duration = Duration::from_secs(900);
-/// Growth reads two days of every claim.
+/// The growth query reads two days of data per claim, so it runs rarely.
 const GROWTH_INTERVAL: Duration = Duration::from_secs(3_600);
 
 const CLAIM: &str = "persistentvolumeclaim";
 
 impl Prometheus<'_> {
-    /// Runs up to five queries, however many ensembles there are. Each fails alone; the first error is returned.
+    /// Runs up to five queries, regardless of the number of ensembles. They fail independently, and the first error is returned.
     pub async fn refresh(self, usages: &mut Usages, namespaces: &[&str]) -> Result<(), PrometheusError> {
         let within = self.within(&[("namespace", namespaces)]);
         // Two jobs may scrape one kubelet.
@@ -51,7 +51,7 @@ impl Prometheus<'_> {
         };
         let containers = format!(r#"{{{within},container!="",container!="POD"}}"#);
         let volume = |what: &str| format!("max by (namespace, {CLAIM}) (kubelet_volume_stats_{what}_bytes{{{within}}})");
-        // Autopurge makes a sawtooth of it, so what counts is how its floor rises.
+        // Autopurge makes usage a sawtooth, so measure the growth of its daily minimum.
         let floor =
             |offset: &str| format!("min by (namespace, {CLAIM}) (min_over_time(kubelet_volume_stats_used_bytes{{{within}}}[1d] {offset}))");
         let always = Duration::ZERO;
@@ -86,7 +86,6 @@ impl Prometheus<'_> {
 }
 
 impl Usages {
-    /// What is known of a member.
     pub fn of(&self, namespace: &str, member: &Member) -> Usage {
         let value = |reading: &Reading, name: &str| reading.values.get(&(namespace.to_owned(), name.to_owned())).copied();
         let claims = || member.storage.staying().chain(member.volume.as_ref().map(|volume| &volume.claim));

@@ -39,7 +39,7 @@ impl HttpService for Transport {
     }
 }
 
-/// The kind decides whether the request is repeated.
+/// Maps an error to the kind that decides whether the request is retried.
 fn classify(error: reqwest::Error) -> HttpError {
     let kind = match &error {
         error if error.is_connect() => HttpErrorKind::Connect,
