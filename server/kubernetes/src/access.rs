@@ -1,5 +1,7 @@
-//! The way to one API server. It is made in the background, and anew when its files change or the API server refuses who asks: a cluster to which there
-//! is none is one cluster with its reason, and stops nobody.
+//! Maintains the client for one API server.
+//!
+//! The client is built in the background, and rebuilt when its files change or its credentials are rejected. An inaccessible cluster
+//! reports the reason and doesn't affect the others.
 
 mod apart;
 mod fault;
@@ -21,15 +23,15 @@ use tracing::{info, warn};
 
 use self::way::Way;
 
-/// Whom the configuration names, whatever that means at the moment.
+/// Access to a configured cluster, with whichever credentials are current.
 pub(super) struct Access {
-    /// Stays the same while ways come and go. Its first requests wait until one was tried.
+    /// A stable client that forwards to the current connection. Requests wait for the first connection attempt.
     pub client: Client,
     known: Arc<Known>,
     _keeper: AbortOnDropHandle<()>,
 }
 
-/// What is known of the way to one cluster.
+/// State shared between the client and the reload task.
 struct Known {
     cluster: String,
     state: watch::Sender<State>,
@@ -37,21 +39,21 @@ struct Known {
 
 #[derive(Default)]
 struct State {
-    /// Nothing until one was tried.
+    /// `None` until the first attempt.
     way: Option<Result<Way, NoAccess>>,
-    /// What the API server, or the program that signs in, said last of who asks.
+    /// The latest authentication failure, from the API server or the exec plugin.
     refused: Option<NoAccess>,
 }
 
-/// What a request gets that has no way to go.
+/// The error for a request while the cluster is inaccessible.
 #[derive(Debug, thiserror::Error)]
 #[error("no access to the cluster: {0}")]
 pub(super) struct Closed(NoAccess);
 
 impl Access {
-    /// Begins to make a way. Has to be called within a runtime.
+    /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub(super) fn new(config: ClusterConfig) -> Self {
-        // A second installation is refused, which is as good.
+        // This fails if a provider is already installed, which is fine.
         drop(rustls::crypto::ring::default_provider().install_default());
         let known = Arc::new(Known { cluster: config.name.clone(), state: watch::Sender::default() });
         let service = tower::service_fn({
@@ -62,12 +64,12 @@ impl Access {
         Self { client: Client::new(service, "default"), known, _keeper: AbortOnDropHandle::new(keeper) }
     }
 
-    /// Why nothing can be asked, as far as that is known.
+    /// Returns the reason if the cluster is known to be inaccessible.
     pub(super) fn fault(&self) -> Option<NoAccess> {
         self.known.fault()
     }
 
-    /// The namespace that the access names; the panel's own where it is a pod.
+    /// Returns the default namespace: that of the kubeconfig context, or of Menagerie's pod.
     pub(super) fn namespace(&self) -> Option<String> {
         self.known.state.borrow().way.as_ref()?.as_ref().ok().map(|way| way.namespace().to_owned())
     }
@@ -82,7 +84,7 @@ impl Known {
                 self.is_refused((answer.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused));
                 Ok(answer)
             }
-            // In the library's own words is all that the program printed.
+            // kube's error contains the plugin's entire output, so it isn't passed on.
             Err(kube::Error::Auth(error)) => {
                 let fault = fault::of_sign_in(&error, way.program());
                 self.is_refused(Some(fault.clone()));
@@ -108,7 +110,7 @@ impl Known {
         }
     }
 
-    /// One that was made before goes on where a new one cannot be: files may be half written.
+    /// Stores the result of a connection attempt. On failure, an existing connection is kept, because the files may be half written.
     fn has_tried(&self, way: Result<Way, NoAccess>) {
         let before = self.fault();
         if let (Err(fault), Some(Ok(_))) = (&way, &self.state.borrow().way) {

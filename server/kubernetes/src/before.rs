@@ -1,5 +1,7 @@
-//! What a new pod needs to take the place of one that will be deleted, read just before: a node that its volume can be reached from, its image, the
-//! objects that its template names, room in the namespace's quotas. Reads only. What may not be read, or is not answered, is left out.
+//! Checks, just before a pod is deleted, whether it can be recreated.
+//!
+//! The new pod needs a node that can reach its volumes, its images, the objects that its template references, and free quota. All checks
+//! are read-only, and are skipped if the read is forbidden or fails.
 
 mod image;
 mod named;
@@ -28,20 +30,20 @@ const GET_VOLUMES: Permission = Permission::of("get", "", "persistentvolumes");
 const LIST_QUOTAS: Permission = Permission::of("list", "", "resourcequotas");
 const GET_REVISIONS: Permission = Permission::of("get", "apps", "controllerrevisions");
 
-/// What is read here and followed by no watch.
+/// Permissions for the objects that are read here and aren't watched.
 pub(super) const READ: [Permission; 3] = [GET_VOLUMES, LIST_QUOTAS, GET_REVISIONS];
 
-/// Pods that go, in that order, and what is asked about them.
+/// The pods to be replaced, in order.
 pub struct Leaving<'a> {
     pub observed: &'a ObservedEnsemble,
     pub pods: &'a [String],
-    /// What their template asks of a node once they come back.
+    /// The scheduling requirements of the new pods.
     pub asks: &'a PodAsks,
-    /// Whether they come back by the template that is there now, and not by one that is still to be written.
+    /// False if the new pods will use a template that is yet to be written.
     pub as_it_is: bool,
 }
 
-/// The StatefulSet of some of these pods.
+/// One StatefulSet of the requested pods, with the inputs of its checks.
 struct Set<'a> {
     whole: StatefulSet,
     pod: PodSpec,
@@ -50,12 +52,12 @@ struct Set<'a> {
 }
 
 impl Cluster {
-    /// What is known of whether these pods can come back.
+    /// Checks whether the pods can be recreated.
     pub async fn before(&self, leaving: &Leaving<'_>) -> Before {
         let namespace = &leaving.observed.name.namespace;
         let is_ours = leaving.observed.layout == Layout::Menagerie;
         let mut before = Before { is_ours, quotas: self.quotas(namespace).await, ..Before::default() };
-        // Stackable's role groups are StatefulSets of their own.
+        // Stackable has one StatefulSet per role group.
         let sets: BTreeSet<&str> = leaving.pods.iter().map(|pod| set_of(pod)).collect();
         for name in sets {
             let Some(set) = self.set(leaving, name).await else { continue };
@@ -71,7 +73,7 @@ impl Cluster {
         before
     }
 
-    /// Whether the namespace enforces Pod Security `restricted`, in any version.
+    /// Returns whether the namespace enforces Pod Security `restricted`, in any version.
     pub fn is_restricted(&self, namespace: &str) -> bool {
         let namespace = self.objects.namespaces.find("", namespace);
         namespace.is_some_and(|namespace| namespace.metadata.labels.as_ref().is_some_and(security::is_restricted))
@@ -103,12 +105,12 @@ impl Cluster {
     }
 }
 
-/// The StatefulSet's name in a pod's.
+/// Strips the ordinal from a pod name.
 fn set_of(pod: &str) -> &str {
     pod.rsplit_once('-').map_or(pod, |(set, _)| set)
 }
 
-/// An answer; without one nothing is known.
+/// Logs a failed read and treats the value as unknown.
 fn answer<T>(read: Result<T, WriteError>) -> Option<T> {
     read.inspect_err(|error| debug!(error = %error, "could not read what a new pod needs")).ok()
 }

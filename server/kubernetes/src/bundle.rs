@@ -1,5 +1,7 @@
-//! What a new ensemble consists of: our own bundle, one file an object. Pure but for the super-user's password, which is drawn once. A
-//! later panel that lays members out differently must raise `mark::BUNDLE_VERSION`, and go on understanding what the earlier ones wrote.
+//! Builds the Kubernetes objects of a new ensemble, with one submodule per object.
+//!
+//! This is deterministic except for the super-user's password, which is generated once. A release that changes the members' layout must
+//! increase `BUNDLE_VERSION` and keep supporting earlier bundles.
 
 mod apply;
 mod budget;
@@ -44,33 +46,34 @@ use super::{
 pub(super) struct Part {
     resource: ApiResource,
     name: String,
-    /// Empty for objects of the whole cluster.
+    /// Empty for cluster-scoped objects.
     namespace: String,
     value: Value,
-    /// One that is there is left as it is.
+    /// Whether an existing object is left unchanged.
     once: bool,
 }
 
-/// The names in a bundle, all from the ensemble's.
+/// Derives object names, labels and metadata from an ensemble's name and spec.
 struct Names<'a> {
     ensemble: &'a EnsembleName,
     spec: &'a CreateSpec,
 }
 
-/// Where it will be.
+/// Facts about the cluster and namespace in which the ensemble is created.
 #[derive(Default)]
 pub(super) struct Site {
-    /// Whether its namespace is not there yet.
+    /// Whether the namespace doesn't exist yet.
     makes_namespace: bool,
     asker: Asker,
-    /// Whether Kubernetes does not let this panel write a network policy there: then the ensemble is made without one.
+    /// Whether Menagerie lacks permission to write a NetworkPolicy. If so, the ensemble is created without one.
     is_policy_refused: bool,
-    /// Whether the cluster says which users its pods run as, as OpenShift does.
+    /// Whether the cluster assigns user IDs to pods, as OpenShift does.
     assigns_users: bool,
 }
 
-/// The objects in the order in which they are written: what the StatefulSet's pods need comes before it. The Secret is no part of the list,
-/// because it is made once and never written again.
+/// Returns the objects in write order, with the pods' dependencies before the StatefulSet.
+///
+/// Omits the Secret, which is created once and never rewritten.
 pub(super) fn parts(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Part> {
     let names = Names { ensemble, spec };
     let namespace = site.makes_namespace.then(|| names.whole_cluster::<Namespace>(&ensemble.namespace, &json!({})));
@@ -95,7 +98,7 @@ pub(super) fn parts(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) -> 
     namespace.into_iter().chain(objects).chain(policy).chain([stateful_set]).collect()
 }
 
-/// The bundle as a person reviews it. The Secret is named, and its content is not there yet.
+/// Renders the bundle for review. The Secret is listed without its content, which doesn't exist yet.
 pub(super) fn writes(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) -> Vec<Write> {
     let names = Names { ensemble, spec };
     let mut all = parts(ensemble, spec, site);
@@ -106,19 +109,19 @@ pub(super) fn writes(ensemble: &EnsembleName, spec: &CreateSpec, site: &Site) ->
     all.iter().map(|part| Write { object: part.object(), step: 0, lines: lines(&part.value) }).collect()
 }
 
-/// An operator has its own ways with the super-user, or none.
+/// Returns whether Menagerie creates the super-user Secret. Operators manage the super-user themselves, or have none.
 pub(super) fn makes_secret(spec: &CreateSpec) -> bool {
     spec.driver == DriverKind::StatefulSet
 }
 
-/// An object as lines of YAML, all of them new.
+/// Renders an object as added lines of YAML.
 fn lines(value: &Value) -> Vec<DiffLine> {
     let text = serde_saphyr::to_string(value).unwrap_or_else(|_| value.to_string());
     text.lines().map(|line| DiffLine::Added(line.to_owned())).collect()
 }
 
 impl Part {
-    /// Kind, namespace and name.
+    /// Returns `Kind namespace/name`.
     fn object(&self) -> String {
         match self.namespace.as_str() {
             "" => format!("{} {}", self.resource.kind, self.name),
@@ -140,7 +143,7 @@ impl Names<'_> {
         format!("{}-client", self.ensemble.name)
     }
 
-    /// What selects the members; never changes, because a StatefulSet's selector cannot.
+    /// Returns the labels that select the members. They must never change, because a StatefulSet's selector is immutable.
     fn selector(&self) -> BTreeMap<&'static str, String> {
         BTreeMap::from([("app.kubernetes.io/name", "zookeeper".into()), ("app.kubernetes.io/instance", self.ensemble.name.clone())])
     }
@@ -151,7 +154,7 @@ impl Names<'_> {
         labels
     }
 
-    /// The body with what was wished of its pod template beyond resources.
+    /// Applies the requested pod template settings, other than resources, to `body`.
     fn with_pods(&self, body: Value) -> Value {
         let Some(home) = PodHome::of(self.spec.driver, Layout::Menagerie) else { return body };
         let group = if home == PodHome::Stackable { ROLE_GROUP.to_owned() } else { String::new() };
@@ -173,7 +176,7 @@ impl Names<'_> {
         object::<K>(name, namespace, metadata, body)
     }
 
-    /// A namespace outlives the ensemble, and belongs to nobody.
+    /// Builds a cluster-scoped object without Menagerie's labels, because a namespace outlives the ensemble.
     fn whole_cluster<K: Resource<DynamicType = ()>>(&self, name: &str, body: &Value) -> Part {
         object::<K>(name, String::new(), json!({"name": name}), body.clone())
     }

@@ -1,5 +1,6 @@
-//! Which StatefulSets were touched since somebody last asked: a bounded, coalescing set. It never holds an event, only names, so that
-//! a slow reader costs delay and no memory.
+//! A bounded, coalescing set of the StatefulSets that changed since the last read.
+//!
+//! It stores names rather than events, so a slow reader causes delay but no memory growth.
 
 use std::{collections::BTreeSet, sync::Mutex};
 
@@ -8,10 +9,10 @@ use tokio::sync::Notify;
 /// Above this many names a full pass costs less than looking each of them up.
 const MANY: usize = 2_000;
 
-/// What has to be looked at again.
+/// The StatefulSets to observe again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Changed {
-    /// Every StatefulSet: a list was read anew, the cluster fell silent or came back, or too much changed at once.
+    /// All of them: a watch relisted, the cluster became unreachable or recovered, or too many changed at once.
     Everything,
     /// These, by namespace and name. Some may no longer exist.
     These(BTreeSet<(String, String)>),
@@ -44,7 +45,7 @@ impl Changes {
         self.change(|touched| *touched = Changed::Everything);
     }
 
-    /// Waits until something was touched and takes it. For one reader: two would share the names between them.
+    /// Waits for changes and takes them. Supports only one reader: two would each get a part.
     pub(super) async fn taken(&self) -> Changed {
         loop {
             let taken = self.lock(std::mem::take);

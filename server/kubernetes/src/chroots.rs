@@ -1,5 +1,4 @@
-//! Stackable's `ZookeeperZnode` objects: each gives a program, say Kafka, a part of an ensemble's tree. They are read when a deletion is planned, as
-//! nothing else depends on them.
+//! Stackable's `ZookeeperZnode` objects, each of which gives an application such as Kafka a subtree. They are only read to plan a deletion.
 
 use kube::{
     Api,
@@ -10,11 +9,11 @@ use tracing::debug;
 
 use super::{Cluster, write::within};
 
-/// For a plan to say which programs lose their data.
+/// Lets a deletion plan list the applications that lose their data.
 pub const LIST_CHROOTS: Permission = Permission::of("list", "zookeeper.stackable.tech", "zookeeperznodes");
 
 impl Cluster {
-    /// Those of a `ZookeeperCluster`, as `namespace/name`. What may not be read, or is not answered, is left out.
+    /// Returns the `ZookeeperZnode`s of a `ZookeeperCluster` as `namespace/name`. Empty if the read is forbidden or fails.
     pub async fn chroots(&self, namespace: &str, cluster: &str) -> Vec<String> {
         let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("zookeeper.stackable.tech", "v1alpha1", "ZookeeperZnode"));
         if !self.lacks(&[LIST_CHROOTS], namespace).is_empty() {
@@ -30,7 +29,7 @@ impl Cluster {
     }
 }
 
-/// Without a namespace the reference means its own.
+/// Returns whether the object refers to this cluster. The reference's namespace defaults to the object's.
 fn is_of(znode: &DynamicObject, namespace: &str, cluster: &str) -> bool {
     let reference = &znode.data["spec"]["clusterRef"];
     let within = reference["namespace"].as_str().or(znode.metadata.namespace.as_deref());

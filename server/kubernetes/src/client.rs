@@ -1,5 +1,5 @@
-//! One Kubernetes cluster and all of them: the client with its limits, what is in memory of it, and since when it is silent. Making one
-//! never waits for the network, so that a cluster that does not answer stops nobody.
+//! A Kubernetes cluster's client, caches and reachability. Construction never waits for the network, so an unreachable cluster blocks
+//! nothing.
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
@@ -29,16 +29,15 @@ use super::{
 
 const PULSE_PAUSE: Duration = Duration::from_secs(5);
 const PULSE_LIMIT: Duration = Duration::from_secs(5);
-/// One late answer of a busy API server is no silence.
+/// One late response from a busy API server doesn't make it unreachable.
 const PULSES_MISSED: u32 = 2;
 
-/// One cluster.
 pub struct Cluster {
     name: String,
-    /// Whether this panel is a pod of it.
+    /// Whether this replica runs as a pod in the cluster.
     pub(super) is_inside: bool,
     pub(super) route: Route,
-    /// The only one to look in, where there is one.
+    /// The namespace that Menagerie is restricted to, if any.
     pub(super) namespace: Option<String>,
     pub(super) package_namespace: String,
     pub(super) client: Client,
@@ -52,8 +51,8 @@ pub struct Cluster {
     pulse: Mutex<Pulse>,
 }
 
-/// Watches notice a broken connection at once, but not an API server that keeps it open and says nothing: a small question every few
-/// seconds does.
+/// The state of the periodic API server check. Watches notice a broken connection at once, but not a server that keeps it open without
+/// responding.
 #[derive(Default)]
 struct Pulse {
     missed: u32,
@@ -61,7 +60,7 @@ struct Pulse {
 }
 
 impl Cluster {
-    /// Waits for nobody. Has to be called within a runtime.
+    /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub fn connect(config: &ClusterConfig) -> Self {
         let access = Access::new(config.clone());
         Self {
@@ -82,24 +81,24 @@ impl Cluster {
         }
     }
 
-    /// The name of the configuration.
+    /// Returns the configured name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Follows the cluster until dropped.
+    /// Runs the watches until the future is dropped.
     pub async fn watch(&self, clock: Clock) {
         let (client, packages, namespace) = (self.client.clone(), &*self.package_namespace, self.namespace.as_deref());
         let watching = Watching { cluster: &self.name, namespace, packages, client, clock, changes: &self.changes };
         tokio::join!(self.objects.follow(&watching), self.feel_pulse(clock), self.permissions.follow(self));
     }
 
-    /// Waits for what has to be looked at again. For one reader.
+    /// Waits for changes. Supports only one reader.
     pub async fn changed(&self) -> Changed {
         self.changes.taken().await
     }
 
-    /// Readiness, silence and what may not be read; the number of ensembles is for others to count.
+    /// Returns readiness, reachability and missing permissions. The caller fills in the number of ensembles.
     pub fn state(&self) -> ClusterState {
         ClusterState {
             name: self.name.clone(),
@@ -111,19 +110,19 @@ impl Cluster {
         }
     }
 
-    /// What would have to be read and may not be.
+    /// Returns the permissions that are needed for observation but missing.
     pub fn forbidden(&self) -> Vec<Permission> {
         let forward = self.needs_forward() && self.lacks_port_forward();
         self.objects.forbidden().into_iter().chain(forward.then_some(PORT_FORWARD)).collect()
     }
 
-    /// Since when what is in memory may be old.
+    /// Returns the time since which the caches may be stale.
     pub fn silent_since(&self) -> Option<Timestamp> {
         let pulse = self.pulse.lock().unwrap_or_else(PoisonError::into_inner).silent_since;
         [pulse, self.objects.failing_since()].into_iter().flatten().min()
     }
 
-    /// The namespaces to look and act in. The one that was configured counts although it may not be read itself.
+    /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.
     pub(super) fn namespaces(&self) -> Vec<String> {
         if let Some(only) = self.namespace.as_ref().filter(|_| self.objects.namespaces.condition().forbidden.is_some()) {
             return vec![only.clone()];
@@ -133,7 +132,7 @@ impl Cluster {
         namespaces
     }
 
-    /// What a new ensemble can be made of here, from memory.
+    /// Returns the options for a new ensemble in this cluster, from the caches.
     pub fn offer(&self) -> ClusterOffer {
         let namespaces = self.namespaces();
         let classes = self.objects.storage_classes.all();
@@ -166,7 +165,7 @@ impl Cluster {
         loop {
             let asked_at = clock.now();
             let answer = tokio::time::timeout(PULSE_LIMIT, self.client.apiserver_version()).await;
-            // A refusal is an answer.
+            // An API error also proves that the server is reachable.
             let alive = matches!(answer, Ok(Ok(_) | Err(kube::Error::Api(_))));
             if self.pulse.lock().unwrap_or_else(PoisonError::into_inner).beat(alive, asked_at) {
                 self.changes.touch_everything();
@@ -177,7 +176,7 @@ impl Cluster {
 }
 
 impl Pulse {
-    /// Whether silence began or ended.
+    /// Records a result, and returns whether reachability changed.
     fn beat(&mut self, alive: bool, asked_at: Timestamp) -> bool {
         let before = self.silent_since;
         if alive {
@@ -192,7 +191,7 @@ impl Pulse {
     }
 }
 
-/// The annotation of Kubernetes, and the one that it had before 1.6, which some installers still write.
+/// Checks for the default class annotation, or its pre-1.6 form, which some installers still write.
 fn is_default(meta: &k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta) -> bool {
     let keys = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
     meta.annotations.as_ref().is_some_and(|a| keys.iter().any(|key| a.get(*key).is_some_and(|v| v == "true")))
@@ -203,17 +202,15 @@ fn is_default(meta: &k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta)
 pub struct Clusters(Arc<[Arc<Cluster>]>);
 
 impl Clusters {
-    /// Waits for nobody. Has to be called within a runtime.
+    /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub fn connect(configs: &[ClusterConfig]) -> Self {
         Self(configs.iter().map(|config| Arc::new(Cluster::connect(config))).collect())
     }
 
-    /// All of them.
     pub fn iter(&self) -> impl Iterator<Item = &Arc<Cluster>> {
         self.0.iter()
     }
 
-    /// The one of that name.
     pub fn find(&self, name: &str) -> Option<&Arc<Cluster>> {
         self.0.iter().find(|cluster| cluster.name == name)
     }

@@ -1,4 +1,4 @@
-//! The pod that has an address: asked for one address at a time, when somebody looks at who is connected.
+//! Looks up pods by IP address, one request each, when a user views an ensemble's clients.
 
 use std::time::Duration;
 
@@ -10,15 +10,14 @@ use moka::future::Cache;
 
 use super::{Cluster, owners::controller, write::within};
 
-/// Addresses that are asked for at a time.
 const AT_ONCE: usize = 8;
-/// Addresses that one request may ask Kubernetes for. The next requests fill in the others.
+/// Maximum uncached lookups per request. Later requests fill in the rest.
 const MAX_LOOKUPS: usize = 200;
 const MAX_CACHED: u64 = 10_000;
-/// An address can pass to another pod, so answers expire.
+/// Entries expire because an address can be reassigned to another pod.
 const CACHED_FOR: Duration = Duration::from_secs(60);
 
-/// Recent answers by address.
+/// A cache of recent lookups.
 pub(super) struct PodsByAddress(Cache<String, Option<ClientPod>>);
 
 impl Default for PodsByAddress {
@@ -28,7 +27,7 @@ impl Default for PodsByAddress {
 }
 
 impl Cluster {
-    /// The pods that have these addresses, in their order. A pod on the network of its node has no address of its own, and there may be several.
+    /// Returns the pod for each address, in order. An address shared by several pods, as with host networking, yields `None`.
     pub async fn pods_at(&self, addresses: Vec<String>) -> Vec<Option<ClientPod>> {
         let cache = &self.pods_by_address.0;
         let mut lookups = 0;
@@ -51,7 +50,7 @@ impl Cluster {
         let found = within(format!("the pod at {address}"), pods.list(&wanted)).await.ok()?.items;
         let [pod] = <[Pod; 1]>::try_from(found).ok()?;
         let workload = controller(&pod.metadata).map(|owner| match owner.kind.as_str() {
-            // A Deployment's ReplicaSet has a hash that tells nobody anything.
+            // Show the Deployment, since the hash in a ReplicaSet's name is meaningless to users.
             "ReplicaSet" => format!("Deployment {}", owner.name.rsplit_once('-').map_or(owner.name.as_str(), |(name, _)| name)),
             kind => format!("{kind} {}", owner.name),
         });

@@ -1,14 +1,14 @@
-//! The clusters of a person's kubeconfig, as `kubectl config get-contexts` lists them.
+//! The clusters in the user's kubeconfig, as listed by `kubectl config get-contexts`.
 
 use std::collections::HashSet;
 
 use kube::config::Kubeconfig;
 use menagerie_core::config::{ClusterConfig, kubeconfigs};
 
-/// Longest name of a cluster: an RFC 1123 label.
+/// A cluster name must be an RFC 1123 label.
 const NAME: usize = 63;
 
-/// One cluster a context, from the files of `KUBECONFIG`, or from `~/.kube/config`.
+/// Returns one cluster per context in the `KUBECONFIG` files, or in `~/.kube/config`.
 pub fn of_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
     let files = kubeconfigs();
     let (mut taken, mut clusters, mut faults) = (HashSet::new(), Vec::new(), Vec::new());
@@ -29,10 +29,10 @@ pub fn of_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
     }
 }
 
-/// The context's name as a label that no other has.
+/// Converts a context name to a label that isn't in `taken`, and adds it.
 fn free_label(context: &str, taken: &mut HashSet<String>) -> String {
     let plain: String = context.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect();
-    // What tells contexts of a cloud apart stands at their end.
+    // Keep the end, which is where cloud providers' context names differ.
     let end = plain.len().saturating_sub(NAME - 4);
     let label = Some(plain[end..].trim_matches('-')).filter(|label| !label.is_empty()).unwrap_or("cluster").to_owned();
     let free = (1..).map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") }).find(|label| !taken.contains(label));

@@ -1,5 +1,6 @@
-//! Objects of operators: one Rust type for each kind, so that each has a watch of its own, with `spec` and `status` as they came. They are not
-//! typed any further, because an object that one operator's build writes otherwise must not end the watch for all the others.
+//! Operators' custom resources, with one Rust type per kind so that each has its own watch.
+//!
+//! `spec` and `status` stay untyped, because one object with an unexpected shape must not break the watch for all others.
 
 mod kinds;
 
@@ -32,7 +33,7 @@ pub struct Custom<K> {
     kind: PhantomData<fn() -> K>,
 }
 
-/// What an object declares and what its controller says of it.
+/// The untyped content of a custom resource.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Body {
     #[serde(default)]
@@ -83,7 +84,7 @@ impl<K: CustomKind> Resource for Custom<K> {
 }
 
 impl<K: CustomKind> Watched for Custom<K> {
-    /// OpenSaola runs other middleware, too. One that somebody took the labels from, or never gave any, is known by what it is made of.
+    /// Ignores OpenSaola's other middleware. An object without the component label is recognised by its baseline.
     fn matters(&self) -> bool {
         let component = self.metadata.labels.as_ref().and_then(|labels| labels.get("middleware.cn/component"));
         let is_labelled = component.is_some_and(|component| component.eq_ignore_ascii_case("zookeeper"));
@@ -95,7 +96,7 @@ impl<K: CustomKind> Watched for Custom<K> {
         conceal(&mut body.spec);
         let finalizers = self.metadata.finalizers.clone();
         let mut metadata = ObjectMeta { finalizers, ..identity(self.metadata) };
-        // That there is a copy is told; what is in it may hold what people hide.
+        // Keep the annotation but redact its value, which may contain secrets.
         if let Some(kept) = metadata.annotations.as_mut().and_then(|annotations| annotations.get_mut(KEPT_FIELDS)) {
             OTHER_PASSWORD.clone_into(kept);
         }
@@ -103,13 +104,13 @@ impl<K: CustomKind> Watched for Custom<K> {
     }
 }
 
-/// The password that the package ships for everybody to know.
+/// The publicly known default password of OpenSaola's package.
 pub const PUBLIC_DEFAULT: &str = "Hc@Cloud01";
-/// What stands in memory for a password: which of two kinds it is, never the password.
+/// The placeholder for the default password. The cache only records whether a password is the default, never its value.
 pub const DEFAULT_PASSWORD: &str = "(the package's public default)";
 const OTHER_PASSWORD: &str = "(set)";
 
-/// Replaces passwords and the values of environment variables, wherever they stand: memory ends in pages and in dumps.
+/// Redacts passwords and environment variable values at any depth, because cached objects end up on pages and in dumps.
 pub fn conceal(value: &mut Value) {
     match value {
         Value::Object(map) => {
@@ -128,9 +129,9 @@ pub fn conceal(value: &mut Value) {
     }
 }
 
-/// The variable by which operators are told whose ensembles they run, which is no secret.
+/// The namespaces that an operator manages. Not secret.
 pub(super) const WATCH: &str = "WATCH_NAMESPACE";
-/// The variable with the heap of a server, in MiB, which is none, either: read by ZooKeeper's own start script (zkEnv.sh).
+/// A server's heap in MiB, read by ZooKeeper's start script (zkEnv.sh). Not secret.
 pub(super) const HEAP: &str = "ZK_SERVER_HEAP";
 
 fn conceal_variable(variable: &mut Value) {

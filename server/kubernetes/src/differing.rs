@@ -1,4 +1,4 @@
-//! How two pod templates differ, line by line and without what people hide: plans are shown, sent and stored.
+//! Diffs two pod templates line by line. Secrets are redacted, because plans are displayed, sent and stored.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::custom::conceal;
 
-/// The lines that differ. `item` writes the name of a thing in a list behind the list's own path.
+/// Returns the changed lines. `format_item` formats a list element's name as a path suffix.
 pub(super) fn differing(before: &Value, after: &Value, item: fn(&str) -> String) -> Vec<DiffLine> {
     let (old, new) = (lines(before, item), lines(after, item));
     let paths = old.keys().chain(new.keys().filter(|path| !old.contains_key(*path))).filter(|path| old.get(*path) != new.get(*path));
@@ -25,7 +25,7 @@ pub(super) fn differing(before: &Value, after: &Value, item: fn(&str) -> String)
     paths.flat_map(line).collect()
 }
 
-/// Every leaf with its path. Items of a list are told by their names, where they have one.
+/// Maps the path of every leaf to its value. List elements are keyed by mount path or name, if they have one.
 fn lines(template: &Value, item: fn(&str) -> String) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     walk(template, String::new(), item, &mut found);

@@ -1,5 +1,7 @@
-//! Ways to a member: by its pod's address, or through the API server's port-forward where there is no route. Which of them works is learnt
-//! once and remembered for a while, for each port in each namespace, because network policies are made for these. Knows nothing of ZooKeeper.
+//! Connects to a member by its pod's address, or through the API server's port-forward if there is no route.
+//!
+//! The working transport is cached per namespace and port, because network policies apply at that level. This module knows nothing about
+//! ZooKeeper.
 
 mod bridge;
 mod forward;
@@ -27,43 +29,38 @@ pub use self::bridge::Tls;
 use super::Cluster;
 
 const DIRECT_LIMIT: Duration = Duration::from_secs(1);
-/// After this the way is tried anew: routes and policies change.
+/// Cached transports expire because routes and policies change.
 const REMEMBERED: Duration = Duration::from_secs(300);
 
 /// A member's port.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// The pod's namespace.
     pub namespace: String,
-    /// The pod's name.
     pub pod: String,
-    /// The pod's address, where it has one.
     pub ip: Option<String>,
-    /// The port.
     pub port: u16,
 }
 
-/// A stream to a member. Through a port-forward its end comes a second late (measured): readers stop when the answer is complete.
+/// A stream to a member. Through a port-forward, EOF arrives a second late (measured), so readers should stop once the response is
+/// complete.
 pub trait MemberStream: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> MemberStream for T {}
 
-/// Why no stream could be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum DoorError {
-    /// The pod is there and nothing listens on the port.
+    /// The pod is reachable, but nothing listens on the port.
     #[error("the port refused the connection")]
     Refused,
-    /// Nobody answered within the limit.
     #[error("no answer to the connection")]
     Silent,
-    /// There is no way: no address, no route, or the API server refused the port-forward.
+    /// No pod address, no route, or the API server refused the port-forward.
     #[error("no way to the member: {0}")]
     NoWay(String),
 }
 
-/// An address on which a member answers as long as this is kept.
+/// An address that leads to a member until this value is dropped.
 pub struct Reached {
-    /// The pod's own, or a listener on loopback that leads to it.
+    /// The pod's address, or a loopback listener that forwards to it.
     pub address: SocketAddr,
     _bridge: Option<Bridge>,
 }
@@ -74,7 +71,7 @@ enum Way {
     Forward,
 }
 
-/// The way that worked last, by namespace and port, and whether neither did.
+/// The last working transport by namespace and port, and whether the last detection failed for both.
 #[derive(Default)]
 pub(super) struct Ways {
     working: Mutex<HashMap<(String, u16), (Way, Instant)>>,
@@ -104,8 +101,9 @@ impl Cluster {
         }
     }
 
-    /// An address for libraries that take nothing but one. Other programs of this machine may use a loopback listener while it is kept,
-    /// with no more rights than any client of the ensemble has.
+    /// Returns an endpoint for libraries that only accept a socket address.
+    ///
+    /// Other local processes can use a loopback listener while it exists, but get no more access than any client of the ensemble.
     pub async fn reach(self: &Arc<Self>, place: Place) -> Result<Reached, DoorError> {
         let way = match self.way(&place) {
             Some(way) => way,
@@ -120,7 +118,7 @@ impl Cluster {
         self.bridge(place, None).await
     }
 
-    /// The same for a port that speaks TLS, to which the library then speaks without.
+    /// Returns a plaintext loopback endpoint that forwards to a TLS port.
     pub async fn reach_by_tls(self: &Arc<Self>, place: Place, tls: Tls) -> Result<Reached, DoorError> {
         self.bridge(place, Some(tls)).await
     }
@@ -138,7 +136,9 @@ impl Cluster {
         }
     }
 
-    /// A refusal comes from the pod itself, so it proves the route as well as a stream does. A pod that is gone proves nothing about it.
+    /// Tries a direct connection, then a port-forward, and caches the one that works.
+    ///
+    /// A refused connection comes from the pod, so it also proves the route. A missing pod proves nothing.
     async fn find_way(&self, place: &Place) -> Result<Box<dyn MemberStream>, DoorError> {
         let found = direct(place).await;
         if matches!(found, Ok(_) | Err(DoorError::Refused)) {
@@ -158,7 +158,7 @@ impl Cluster {
         }
     }
 
-    /// Whether members can be asked by a port-forward only, as far as was tried.
+    /// Returns whether members need a port-forward, according to the configuration and the attempts so far.
     pub(super) fn needs_forward(&self) -> bool {
         self.route == Route::PortForward || (self.route == Route::Auto && self.ways.none.load(Ordering::Relaxed))
     }
@@ -177,7 +177,7 @@ fn address(place: &Place) -> Result<SocketAddr, DoorError> {
 async fn direct(place: &Place) -> Result<Box<dyn MemberStream>, DoorError> {
     match timeout(DIRECT_LIMIT, TcpStream::connect(address(place)?)).await {
         Ok(Ok(stream)) => {
-            // Questions are small; without this the second of them may wait for an acknowledgement.
+            // Requests are small, so Nagle's algorithm could delay the second one until an ACK.
             drop(stream.set_nodelay(true));
             Ok(Box::new(stream))
         }

@@ -1,4 +1,5 @@
-//! Objects that leave a doubt whether they run ZooKeeper, and what was heard when one of their pods was asked. They are weighed when they change.
+//! Candidates: workloads that might run ZooKeeper, and the results of probing their pods. A workload is evaluated again whenever it
+//! changes.
 
 use std::{
     collections::HashMap,
@@ -9,22 +10,22 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 
 use super::{Cluster, Place, driver, pod::Pod};
 
-/// One that nobody has asked yet, with a pod that can be.
+/// A workload that might run ZooKeeper, hasn't been probed yet, and has a pod to probe.
 #[derive(Clone, Debug)]
 pub struct Doubt {
-    /// Of the StatefulSet, or of whoever makes the pods.
+    /// The UID of the StatefulSet, or of the pods' controller.
     pub uid: String,
     pub name: String,
-    /// Where a server would listen for clients.
+    /// The pod and client port to probe.
     pub place: Place,
 }
 
-/// By the uid of who makes the pods.
+/// Candidates and probe results, keyed by workload UID.
 #[derive(Debug, Default)]
 pub(super) struct Doubts {
-    /// Those that are still to be asked.
+    /// Candidates that haven't been probed yet.
     open: Mutex<HashMap<String, Doubt>>,
-    /// Whether a pod answered as a ZooKeeper server.
+    /// Whether the probed pod responded as a ZooKeeper server.
     heard: RwLock<HashMap<String, bool>>,
 }
 
@@ -39,12 +40,12 @@ impl Doubts {
 }
 
 impl Cluster {
-    /// Those that are still to be asked.
+    /// Returns the candidates that haven't been probed yet.
     pub fn doubts(&self) -> Vec<Doubt> {
         self.doubts.open().values().cloned().collect()
     }
 
-    /// Weighs what has that name now.
+    /// Re-evaluates whether the workloads with this name are candidates.
     pub fn weigh(&self, namespace: &str, name: &str) {
         let set = self.objects.stateful_sets.find(namespace, name).and_then(|set| self.doubt(&set));
         let pods = self.objects.pods.within(namespace).into_iter();
@@ -55,7 +56,7 @@ impl Cluster {
         open.extend(found.into_iter().map(|doubt| (doubt.uid.clone(), doubt)));
     }
 
-    /// Weighs everything.
+    /// Rebuilds the list of candidates from all workloads.
     pub fn weigh_all(&self) {
         let sets = self.objects.stateful_sets.all().into_iter().filter_map(|set| self.doubt(&set));
         let pods = self.objects.pods.all().into_iter().filter(|pod| driver::is_loose_doubt(pod));
@@ -82,18 +83,18 @@ impl Cluster {
         is_open.then(|| Some(Doubt { uid, name: driver::makers_name(pod)?, place: place(pod, driver::loose_port(pod))? }))?
     }
 
-    /// What its pod answered.
+    /// Records whether the candidate's pod responded as a ZooKeeper server.
     pub fn hear(&self, doubt: &Doubt, is_zookeeper: bool) {
         self.doubts.open().remove(&doubt.uid);
         self.doubts.heard.write().unwrap_or_else(PoisonError::into_inner).insert(doubt.uid.clone(), is_zookeeper);
     }
 
-    /// Whether its pod answered as a ZooKeeper server, and nothing has decided since.
+    /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.
     pub(super) fn says_zookeeper(&self, set: &StatefulSet) -> bool {
         self.doubts.heard(set.metadata.uid.as_deref()) == Some(true) && driver::doubt(set).is_some()
     }
 
-    /// The same of pods that no StatefulSet made.
+    /// Like `is_confirmed_zookeeper`, for a pod that doesn't belong to a StatefulSet.
     pub(super) fn loose_says_zookeeper(&self, pod: &Pod) -> bool {
         self.doubts.heard(driver::makers_uid(pod)) == Some(true) && driver::is_loose_doubt(pod)
     }

@@ -1,6 +1,8 @@
-//! From objects to what an ensemble is, one way of running ensembles a file. Pure: nothing here holds a client or a clock. Members, volumes and
-//! ports are read from the StatefulSets, which every operator here makes; a driver adds what the objects above them say and how they are changed.
-//! Pods that no StatefulSet made are shown, too, and left alone.
+//! Drivers: turn Kubernetes objects into an observed ensemble, with one module per deployment method. They are pure, with no client or
+//! clock.
+//!
+//! Members, volumes and ports come from the StatefulSets, which every supported operator creates. A driver adds what the custom resources
+//! above them report, and how to change those. Pods without a StatefulSet are shown too, but never changed.
 
 mod evidence;
 mod facts;
@@ -42,81 +44,79 @@ pub use stateful_set::{POD_NAME, client_port, leads_clients, volume_of};
 
 use super::{mark, owners::OwnerObject, pod::Pod};
 
-/// One way of running ensembles: how its object is read, and where it is changed.
+/// Reads one operator's custom resource, and knows which of its fields to change.
 pub trait Driver: Sync {
-    /// What the object says of itself.
+    /// Summarises the resource's status as a layer of the ownership chain.
     fn layer(&self, owner: &OwnerObject) -> Layer;
 
-    /// The number of members that the object declares, and where it stands.
+    /// Returns the declared member count and the path of its field.
     fn size(&self, owner: &OwnerObject) -> OwnerSize;
 
-    /// Whether the operator has carried out what the object declares, by its own account. Necessary before the next change, and never enough.
+    /// Returns whether the operator reports that it has applied the spec. This is necessary before the next change, but never sufficient.
     fn caught_up(&self, owner: &OwnerObject) -> bool;
 
-    /// Whether the volumes go when the object is deleted, as it declares.
+    /// Returns whether the spec says to delete the volumes with the resource.
     fn takes_volumes(&self, owner: &OwnerObject) -> bool;
 
-    /// A finalizer of the object for which its operator does not answer any more, as it declares something else since.
+    /// Returns a finalizer that the operator no longer handles because the spec has changed.
     fn idle_finalizer(&self, _: &OwnerObject) -> Option<String> {
         None
     }
 
-    /// The image before the upgrade that the object tells of, where it does.
+    /// Returns the image from before the current upgrade, if the resource records it.
     fn image_before(&self, _: &OwnerObject) -> Option<String> {
         None
     }
 
-    /// Whether the object declares that no member is wanted.
+    /// Returns whether the resource declares that no members should run.
     fn is_stopped(&self, owner: &OwnerObject) -> bool {
         self.size(owner).declared == Some(0)
     }
 
-    /// Known ways in which this operator's objects get stuck, of those that are so now. How long each has lasted is judged elsewhere.
+    /// Returns the known problems of this operator that currently apply. Their duration is tracked elsewhere.
     fn troubles(&self, owner: &OwnerObject, gathered: &Gathered) -> Vec<OwnerTrouble>;
 }
 
-/// What an ensemble consists of.
+/// The Kubernetes objects that make up an ensemble.
 pub struct Gathered {
-    /// Its name on the page and in addresses.
+    /// The name used on pages and in URLs.
     pub name: String,
-    /// Objects of operators, from the top down; none for a plain StatefulSet.
+    /// The operators' custom resources, topmost first. Empty for a plain StatefulSet.
     pub owners: Vec<OwnerObject>,
-    /// What is known of objects beside them.
     pub beside: Beside,
-    /// Whether its pod answered as a ZooKeeper server when it was asked, because the objects alone leave a doubt.
+    /// Whether the objects were inconclusive and a probe confirmed that the pod runs ZooKeeper.
     pub says_so: bool,
-    /// Its StatefulSets by name: one, but for Stackable's role groups; none where the operator made none.
+    /// The StatefulSets, by name: usually one, one per role group for Stackable, or none if the operator hasn't created any.
     pub sets: Vec<GatheredSet>,
 }
 
-/// Objects that no chain of owners leads to.
+/// Facts about objects outside the ownership chain.
 #[derive(Default)]
 pub struct Beside {
-    /// The package that the topmost object names, where it is known that there is none such.
+    /// The package that the topmost resource names, if it is known not to exist.
     pub package_gone: Option<String>,
-    /// What the disruption budget of the StatefulSet's name lets be unavailable.
+    /// `maxUnavailable` of the PodDisruptionBudget that has the StatefulSet's name.
     pub budget: Option<String>,
 }
 
-/// A StatefulSet with what belongs to it.
+/// A StatefulSet and the objects that belong to it.
 pub struct GatheredSet {
-    /// The StatefulSet.
     pub stateful_set: Arc<StatefulSet>,
-    /// Pods under its pods' names; those of an earlier StatefulSet of the same name are told apart by their owner.
+    /// Pods matched by name. Only the owner reference distinguishes those of an earlier StatefulSet with the same name.
     pub pods: Vec<Arc<Pod>>,
-    /// Claims under its claims' names.
+    /// Claims matched by name.
     pub claims: Vec<Arc<PersistentVolumeClaim>>,
-    /// Services that select its pods, or route to them by hand-made endpoints.
+    /// Services that select the pods, or route to them through manually managed endpoints.
     pub services: Vec<Arc<Service>>,
-    /// Services that lead to one pod by its name.
+    /// Services that select a single pod by name.
     pub own_services: Vec<Arc<Service>>,
-    /// Services among them that select the pods of another ensemble, too, each with that one's StatefulSet.
+    /// Services that also select another ensemble's pods, as pairs of Service name and that ensemble's StatefulSet.
     pub shared_services: Vec<(String, String)>,
     /// Newest first.
     pub events: Vec<KubeEvent>,
 }
 
-/// The driver that reads an object of an operator.
+/// Returns the driver for a custom resource.
 fn driver(owner: &OwnerObject) -> &'static dyn Driver {
     match owner.driver {
         DriverKind::OpenSaola => &opensaola::OpenSaola,
@@ -125,7 +125,7 @@ fn driver(owner: &OwnerObject) -> &'static dyn Driver {
     }
 }
 
-/// The ensemble, or `None` where nothing says that it is ZooKeeper.
+/// Builds the ensemble from its objects. Returns `None` without enough evidence that it is ZooKeeper.
 pub fn observe(cluster: &str, gathered: &Gathered, seen_at: Timestamp) -> Option<ObservedEnsemble> {
     if gathered.owners.is_empty() && !gathered.says_so {
         recognise(&gathered.sets.first()?.stateful_set)?;
@@ -189,12 +189,11 @@ pub fn observe(cluster: &str, gathered: &Gathered, seen_at: Timestamp) -> Option
     })
 }
 
-/// When an object was made.
 pub fn created_at(meta: &ObjectMeta) -> Option<Timestamp> {
     meta.creation_timestamp.as_ref().map(|at| Timestamp::from_ms(at.0.as_millisecond()))
 }
 
-/// Whether a slice routes to a pod of the StatefulSet.
+/// Returns whether the slice routes to one of the pods.
 pub fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
     let targets = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref());
     targets.into_iter().any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))

@@ -1,5 +1,7 @@
-//! Recent Kubernetes events about StatefulSets, their pods and their claims: the newest twenty of each, by the name that is left when the
-//! ordinal is cut off. Bounded, because any workload of the cluster may write events.
+//! Recent Kubernetes events about StatefulSets and their pods and claims.
+//!
+//! Keeps the newest twenty per stem, which is the object's name without its ordinal. The log is bounded because any workload in the cluster
+//! can produce events.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -11,10 +13,10 @@ use kube::runtime::watcher::Event;
 use menagerie_core::observed::EVENTS;
 use menagerie_model::{Timestamp, ensemble::status::KubeEvent};
 
-/// Stems kept; beyond them the one whose newest event is oldest makes room.
+/// The limit on stems. Beyond it, the stem whose latest event is oldest is evicted.
 const MOST_STEMS: usize = 4_000;
 
-/// Namespace, whether the object is a claim, and the object's name without its ordinal.
+/// The key that groups events. `name` is the object's name without its ordinal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Stem {
     pub namespace: String,
@@ -22,7 +24,7 @@ pub(super) struct Stem {
     pub name: String,
 }
 
-/// Events of one stem by the event's own unique id: an event that happens again comes as a change of the same one.
+/// One stem's events by UID. A repeated event arrives as an update of the same object.
 type Row = BTreeMap<String, KubeEvent>;
 
 #[derive(Default)]
@@ -32,7 +34,7 @@ pub(super) struct EventLog {
 }
 
 impl EventLog {
-    /// Takes one watch event and answers whose it was, once the log has been read whole.
+    /// Applies a watch event and returns the affected stem. Returns `None` during the initial list.
     pub(super) fn take(&self, event: Event<CoreEvent>) -> Option<Stem> {
         match event {
             Event::Init => lock(&self.reading).clear(),
@@ -44,7 +46,7 @@ impl EventLog {
         None
     }
 
-    /// The newest events of these stems together, newest first.
+    /// Returns the latest events across these stems, newest first.
     pub(super) fn newest(&self, stems: &[Stem]) -> Vec<KubeEvent> {
         let rows = lock(&self.rows);
         let mut found: Vec<KubeEvent> = stems.iter().filter_map(|stem| rows.get(stem)).flat_map(Row::values).cloned().collect();
@@ -79,7 +81,7 @@ fn remove(rows: &mut HashMap<Stem, Row>, event: &CoreEvent) -> Option<Stem> {
     Some(stem)
 }
 
-/// `None` for objects that cannot belong to a StatefulSet.
+/// Returns `None` for objects that can't belong to a StatefulSet.
 fn stem_of(event: &CoreEvent) -> Option<Stem> {
     let object = &event.involved_object;
     let name = object.name.as_deref()?;
@@ -92,13 +94,13 @@ fn stem_of(event: &CoreEvent) -> Option<Stem> {
     Some(Stem { namespace: object.namespace.clone()?, claim, name: name.to_owned() })
 }
 
-/// `zk-0` is `zk`.
+/// Turns `zk-0` into `zk`.
 pub(super) fn without_ordinal(name: &str) -> Option<&str> {
     let (stem, ordinal) = name.rsplit_once('-')?;
     (!ordinal.is_empty() && ordinal.bytes().all(|b| b.is_ascii_digit())).then_some(stem)
 }
 
-/// Two generations of the events API write their time and count into different fields.
+/// Converts an event. The two versions of the events API store the time and count in different fields.
 fn told(event: &CoreEvent) -> Option<KubeEvent> {
     let series = event.series.as_ref();
     let at = series

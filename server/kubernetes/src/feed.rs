@@ -1,5 +1,5 @@
-//! One watch that never gives up: it reads a kind whole, follows it, and after a failure reads it whole again, so that nothing that was
-//! missed stays. It knows since when it fails. It never keeps objects.
+//! A watch that retries forever. It lists a kind, follows its changes, and relists after a failure so that nothing stays stale. It tracks
+//! when failures began, and stores no objects.
 
 use std::{fmt::Debug, pin::pin, sync::Mutex, time::Duration};
 
@@ -15,21 +15,21 @@ use tracing::{info, warn};
 
 use super::access::Closed;
 
-/// The library's own backoff goes to 30 s; a person who looks at a cluster that came back should not wait that long.
+/// A cap on kube's backoff, which grows to 30 s. Users shouldn't wait that long to see a recovered cluster.
 const LONGEST_PAUSE: Duration = Duration::from_secs(5);
-/// A watch that breaks is made anew at once: only one that cannot be is a failure.
+/// The delay before a broken watch is restarted. It counts as failing only if the restart fails too.
 const FIRST_PAUSE: Duration = Duration::from_millis(200);
-/// How long one watch lasts, in seconds: a gateway that forgets a connection tells nobody, and what says nothing for so long is made anew.
+/// The lifetime of one watch request. Gateways drop connections silently, so a watch that is idle for this long is restarted.
 const LASTS: u32 = 50;
 
-/// How a watch fares.
+/// The health of a watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Condition {
-    /// Read whole at least once.
+    /// Whether the initial list has completed at least once.
     pub ready: bool,
-    /// The API server refuses this to the panel.
+    /// The permission that the API server denied.
     pub forbidden: Option<Permission>,
-    /// The first failure since it was last read whole.
+    /// The time of the first failure since the last complete list.
     pub failing_since: Option<Timestamp>,
 }
 
@@ -41,12 +41,12 @@ impl Feed {
         self.lock().clone()
     }
 
-    /// As if nothing had been followed yet.
+    /// Resets the status, as if the watch had never run.
     pub(super) fn reset(&self) {
         *self.lock() = Condition::default();
     }
 
-    /// Follows `api` until dropped. `take` gets every event; `turned` is called when the condition changes.
+    /// Watches `api` until the future is dropped.
     pub(super) async fn follow<K>(
         &self,
         cluster: &str,
@@ -66,7 +66,7 @@ impl Feed {
             let mut reads = false;
             let error = loop {
                 match events.next().await {
-                    // The first list streams for longer than a watch lasts: in pages it has the time that it needs.
+                    // Streaming the initial list outlasted the watch timeout. A paginated list can take as long as it needs.
                     Some(Ok(Event::Init)) if reads && config != plain => {
                         config = plain.clone();
                         continue 'anew;
@@ -87,9 +87,9 @@ impl Feed {
                 }
             };
             match Fault::of(&error) {
-                // The history that we wanted to go on from is gone: reading anew is the ordinary way, though not without a breath.
+                // The resource version has expired. That is routine: relist after a short delay.
                 Fault::Expired => tokio::time::sleep(FIRST_PAUSE).await,
-                // API servers before 1.32, and those with the gate off, cannot stream the first list.
+                // API servers before 1.32, or with the feature gate off, can't stream the initial list.
                 Fault::NoStreamingLists if config != plain => {
                     config = plain.clone();
                     continue;
@@ -103,7 +103,8 @@ impl Feed {
                     self.fail::<K>(cluster, fault, &error, since);
                     turned();
                     let pause = backoff.next().unwrap_or(LONGEST_PAUSE);
-                    // An API server that starts refuses everything for a moment; else permissions change when a person changes them.
+                    // A starting API server briefly denies everything. Otherwise only an administrator changes permissions, so the backoff
+                    // isn't capped.
                     tokio::time::sleep(if fault == Fault::Forbidden { pause } else { pause.min(LONGEST_PAUSE) }).await;
                 }
             }
@@ -117,14 +118,14 @@ impl Feed {
         }
     }
 
-    /// Logs the first failure of a row only: the next ones say nothing new.
+    /// Records a failure. Logs only the first of a series.
     fn fail<K: Resource<DynamicType = ()>>(&self, cluster: &str, fault: Fault, error: &watcher::Error, since: Timestamp) {
         let mut condition = self.lock();
         let first = condition.failing_since.is_none();
         condition.failing_since.get_or_insert(since);
         condition.forbidden = (fault == Fault::Forbidden).then(|| refused::<K>(error));
         drop(condition);
-        // Why there is no access is said once for all kinds.
+        // Missing cluster access is logged elsewhere, once for all kinds.
         if first && !has_no_access(error) {
             let chain = error.to_string();
             warn!(cluster.name = cluster, kind = %K::kind(&()), error = %chain, "could not watch {}", K::plural(&()));
@@ -141,7 +142,7 @@ fn has_no_access(error: &watcher::Error) -> bool {
     matches!(error, kube::Error::Service(error) if error.is::<Closed>())
 }
 
-/// The first list may be a `list` or the beginning of a `watch`.
+/// Returns the denied permission. The initial list is either a `list` or the start of a `watch`.
 fn refused<K: Resource<DynamicType = ()>>(error: &watcher::Error) -> Permission {
     let verb = if matches!(error, watcher::Error::InitialListFailed(_)) { "list" } else { "watch" };
     Permission { verb: verb.into(), group: K::group(&()), resource: K::plural(&()) }

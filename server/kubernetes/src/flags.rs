@@ -1,44 +1,44 @@
-//! Variables that tell a server's JVM or its settings. People put passwords there, too, so that of their values only the words stay in memory that tell of
-//! the heap, and of what is open to everybody.
+//! Environment variables that hold JVM flags or `zoo.cfg` settings. They may also hold passwords, so only the heap size and a few security
+//! settings are cached.
 
-/// The heap in MiB, read by the start script of this panel's own ensembles.
+/// The heap in MiB, for the start script of ensembles that Menagerie creates.
 pub const OUR_HEAP: &str = "HEAP_MB";
-/// Read by `zkServer.sh` or by the JVM itself; where they give a heap, it counts more than the script's own.
+/// Variables read by `zkServer.sh` or the JVM. A heap size in them overrides the script's.
 pub const OF_THE_HEAP: [&str; 3] = ["SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS"];
-/// Read by the JVM, before what the script says.
+/// Flags that the JVM applies before those of the script.
 pub const FIRST: &str = "JAVA_TOOL_OPTIONS";
 /// Lines that the official image writes into `zoo.cfg`.
 pub const LINES: &str = "ZOO_CFG_EXTRA";
 
-/// Keys of `zoo.cfg`, which are also properties of the JVM.
+/// `zoo.cfg` keys, which are also JVM system properties.
 pub const SKIP_ACL: &str = "skipACL";
 pub const SECURE_PORT: &str = "secureClientPort";
 const COPIES: [&str; 2] = ["admin.snapshot.enabled", "admin.restore.enabled"];
 
-/// Whether the variable holds such words.
+/// Returns whether the variable holds JVM flags or settings.
 pub fn is_read(name: &str) -> bool {
     name == FIRST || name == LINES || OF_THE_HEAP.contains(&name)
 }
 
-/// What is kept of its value.
+/// Removes everything but the heap size and the known settings from a value.
 pub fn telling(value: &str) -> String {
     let words: Vec<&str> = value.split_whitespace().filter(|word| heap(word).is_some() || setting(word).is_some()).collect();
     words.join(" ")
 }
 
-/// The amount in `-Xmx512m`.
+/// Extracts `512m` from `-Xmx512m`.
 pub fn heap(word: &str) -> Option<&str> {
     word.trim_matches(['"', '\'']).strip_prefix("-Xmx")
 }
 
-/// Key and value of `-Dzookeeper.skipACL=yes`, or of a line `skipACL=yes`.
+/// Splits `-Dzookeeper.skipACL=yes` or `skipACL=yes` into key and value, for known keys only.
 pub fn setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
     (key == SKIP_ACL || key == SECURE_PORT || COPIES.contains(&key)).then_some((key, value))
 }
 
-/// Whether both commands by which the AdminServer copies and replaces the whole database are switched off.
+/// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the entire database, are both disabled.
 pub fn are_copies_off<'a>(told: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
     let is_off = |key: &&str| told.clone().any(|(told, value)| told == *key && !value.eq_ignore_ascii_case("true"));
     COPIES.iter().all(is_off)

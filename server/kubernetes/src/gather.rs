@@ -1,5 +1,5 @@
-//! From the objects in memory to ensembles: finds the top-most object that a driver knows, gathers what belongs to it by owner and by name,
-//! and hands it to the driver. Asks nobody.
+//! Assembles ensembles from cached objects, without API requests. Finds the topmost supported resource, gathers its objects by owner and
+//! name, and passes them to the driver.
 
 mod beside;
 mod loose;
@@ -22,21 +22,22 @@ use super::{
     pod::{Pod, VolumeKind},
 };
 
-/// Ordinals looked up by name: a member's id ends at 255, and looking up costs less than walking every pod of the cluster.
+/// The number of ordinals to look up by name. Member IDs go up to 255, and lookups are cheaper than scanning every pod in the cluster.
 const ORDINALS: u16 = 256;
 
-/// Owners from the top down, and the StatefulSets at the bottom of that chain.
+/// A chain of owners, topmost first, and the StatefulSets below it.
 type Family = (Vec<OwnerObject>, Vec<Arc<StatefulSet>>);
 
 impl Cluster {
-    /// Every ensemble found; none before it is known which operators' objects there are, or what is theirs would be shown as somebody else's.
-    /// Each is made when it is asked for, so that a whole fleet never stands in memory twice.
+    /// Returns all ensembles, built lazily so that the fleet is never in memory twice.
+    ///
+    /// Yields nothing until the custom resources have synced, because their StatefulSets would look foreign.
     pub fn observe_all(&self, now: Timestamp) -> impl Iterator<Item = ObservedEnsemble> {
         let (families, loose) = if self.objects.owners.settled() { (self.families(), self.loose(now)) } else { Default::default() };
         families.into_iter().filter_map(move |family| self.observed(family, now)).chain(loose)
     }
 
-    /// The ensembles of that name: one, unless objects of two operators share it.
+    /// Returns the ensembles with this name. There are several only if different kinds of resource share it.
     pub fn observe(&self, namespace: &str, name: &str, now: Timestamp) -> Vec<ObservedEnsemble> {
         if !self.objects.owners.settled() {
             return Vec::new();
@@ -49,7 +50,7 @@ impl Cluster {
         families.filter_map(|family| self.observed(family, now)).chain(self.loose_named(namespace, name, now)).collect()
     }
 
-    /// One walk over the StatefulSets sorts them by the object at the top; objects without any StatefulSet come after.
+    /// Groups the StatefulSets by topmost owner in one pass, then adds the resources that have no StatefulSet.
     fn families(&self) -> Vec<Family> {
         let mut by_top: HashMap<String, Family> = HashMap::new();
         let mut families = Vec::new();
@@ -70,7 +71,7 @@ impl Cluster {
         families
     }
 
-    /// What stands below an object: an object of another operator that it owns, and the StatefulSets.
+    /// Collects the custom resources and StatefulSets below `top`.
     fn family_under(&self, top: OwnerObject) -> Family {
         let namespace = top.metadata.namespace.clone().unwrap_or_default();
         let uid = top.metadata.uid.clone();
@@ -105,7 +106,8 @@ impl Cluster {
         driver::observe(self.name(), &Gathered { name, owners, beside, says_so, sets }, now)
     }
 
-    /// The object's own name. Where an earlier kind has it already, the driver's word follows, after a sign that no object's name contains.
+    /// Returns the object's name. If a kind with higher precedence already uses it, appends the driver after a separator that no Kubernetes
+    /// name contains.
     fn name_of(&self, kind: DriverKind, namespace: &str, name: &str) -> String {
         let earlier = self.objects.owners.named(namespace, name).into_iter().any(|owner| {
             owner.driver < kind && self.objects.owners.above(&owner.metadata).is_empty() && !self.owns_set_named(&owner, name)
@@ -113,7 +115,7 @@ impl Cluster {
         if earlier { kind.set_apart(name) } else { name.to_owned() }
     }
 
-    /// Whether the StatefulSet of that name is the object's own: then the two are one ensemble.
+    /// Returns whether `owner` owns the StatefulSet with this name, which makes the two one ensemble.
     fn owns_set_named(&self, owner: &OwnerObject, name: &str) -> bool {
         let namespace = owner.metadata.namespace.as_deref().unwrap_or_default();
         let set = self.objects.stateful_sets.find(namespace, name);
@@ -143,7 +145,7 @@ impl Cluster {
         Some(GatheredSet { stateful_set, pods, claims, services, own_services, shared_services, events })
     }
 
-    /// Claims that the template or a pod names itself.
+    /// Returns the claims that the template or a pod references directly.
     fn named_claims(&self, spec: &StatefulSetSpec, namespace: &str, pods: &[Arc<Pod>]) -> Vec<Arc<PersistentVolumeClaim>> {
         let of_template = spec.template.spec.iter().flat_map(|pod| pod.volumes.iter().flatten().map(VolumeKind::of));
         let of_pods = pods.iter().flat_map(|pod| pod.spec.volumes.iter().map(|volume| volume.kind.clone()));
@@ -154,7 +156,7 @@ impl Cluster {
     }
 }
 
-/// Whether a claim was made of a template, by its name.
+/// Returns whether the claim's name matches a claim template.
 fn is_of(claim: &PersistentVolumeClaim, stem: &str) -> bool {
     let ordinal = claim.metadata.name.as_deref().and_then(|name| name.strip_prefix(stem)?.strip_prefix('-'));
     ordinal.is_some_and(|ordinal| ordinal.parse::<u16>().is_ok())

@@ -1,18 +1,19 @@
-//! What an ensemble of our own making left under its name: a deletion that was ended after its first step, or a creation that was refused half way. No
-//! page shows it, as there is no StatefulSet, and the name stays taken.
+//! Objects left over from an ensemble that Menagerie created, after an aborted deletion or a partly rejected creation. With no StatefulSet
+//! they appear on no page, but the name stays taken.
 
 use kube::{Resource, ResourceExt};
 use menagerie_model::EnsembleName;
 
 use super::{Cluster, mark};
 
-/// The label by which Kubernetes and this panel say to which ensemble an object belongs.
+/// The label that names the ensemble to which an object belongs.
 pub(super) const INSTANCE: &str = "app.kubernetes.io/instance";
-/// A member's id ends here.
+/// Member IDs go up to 255.
 const MOST: u16 = 255;
 
 impl Cluster {
-    /// All of it as kubectl takes it, volumes last; nothing where anything of the name is another's, or where the ensemble is there.
+    /// Returns the leftovers as `kind/name` arguments for kubectl, claims last. Returns none if the ensemble exists or any of the objects
+    /// isn't Menagerie's.
     pub fn left_behind(&self, name: &EnsembleName) -> Vec<String> {
         let (space, base) = (&name.namespace, &name.name);
         if self.objects.stateful_sets.find(space, base).is_some() || !self.objects.owners.named(space, base).is_empty() {
@@ -28,7 +29,7 @@ impl Cluster {
         if !ours || services.is_empty() && budget.is_none() && claims.is_empty() {
             return Vec::new();
         }
-        // Beside them lie two that nobody follows.
+        // These two kinds aren't watched, so assume that the objects exist.
         let unseen = [format!("configmap/{base}-start"), format!("secret/{}", mark::super_secret(base))];
         let services = services.iter().map(|service| format!("service/{}", service.name_any()));
         let budget = budget.iter().map(|budget| format!("poddisruptionbudget/{}", budget.name_any()));

@@ -1,5 +1,9 @@
-//! The only Kubernetes client: a reflector per kind and cluster, drivers that read objects, the ways to members, and writes.
-//! Never names `store`, `zk` or `live`, and never decides whether something may be done.
+//! Menagerie's only Kubernetes client.
+//!
+//! A [`Cluster`] runs one reflector per kind, connects to members and performs writes. The drivers in [`driver`] turn the cached objects
+//! into observed ensembles.
+//!
+//! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never decides whether an action is allowed.
 
 mod access;
 mod before;

@@ -1,4 +1,4 @@
-//! A server's log, as Kubernetes has it. It is passed on and not kept: a log may hold anything.
+//! Reads a server's container log. Logs are passed through and never stored, because they may contain anything.
 
 use std::{io, pin::pin, time::Duration};
 
@@ -15,30 +15,29 @@ use super::{Cluster, WriteError, write::within};
 
 pub const READ_LOG: Permission = Permission::of("get", "", "pods/log");
 
-/// Stack traces take some ten lines each.
+/// Leaves room for stack traces, which are long.
 const LINES: i64 = 300;
 const BYTES: i64 = 200_000;
-/// What is older explains nothing of now. Between two tries Kubernetes waits for up to five minutes.
+/// Older lines don't explain the current state. Kubernetes waits up to five minutes between restarts.
 const SINCE_S: i64 = 600;
-/// Bytes that are kept of a line.
 const LONGEST: usize = 4_000;
-/// A log that stands still for so long has broken off.
+/// A stream that stalls for this long counts as broken.
 const SILENCE: Duration = Duration::from_secs(10);
 
-/// Which part of which log.
+/// The log and the range of lines to read.
 pub struct LogPart<'a> {
     pub pod: &'a str,
     /// The image of the server's container.
     pub image: Option<&'a str>,
-    /// The container before the last restart, in place of the present one.
+    /// Whether to read the container from before the last restart.
     pub previous: bool,
-    /// So many lines from the end.
+    /// The number of lines from the end.
     pub tail: u32,
     pub since: Option<Timestamp>,
 }
 
 impl Cluster {
-    /// What the container with this image logged last, before it ended where it is not running.
+    /// Returns the end of the log of the container with this image. If it isn't running, these are the last lines before it terminated.
     pub async fn last_lines(&self, namespace: &str, pod: &str, image: Option<&str>) -> Result<String, WriteError> {
         let params = LogParams {
             container: self.container(namespace, pod, image),
@@ -48,15 +47,15 @@ impl Cluster {
             ..LogParams::default()
         };
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        // `Api::logs` fails on one byte that isn't UTF-8, as where `limit_bytes` cuts a character.
+        // `Api::logs` fails on any invalid UTF-8, such as a character that `limit_bytes` cuts in half.
         let mut log = pin!(within(format!("the log of Pod {pod}"), pods.log_stream(pod, &params)).await?);
         let mut bytes = Vec::new();
-        // What came before a break still counts.
+        // Keep the bytes read before an error or timeout.
         drop(timeout(SILENCE, log.read_to_end(&mut bytes)).await);
         Ok(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    /// Lines as they arrive, each with its time and a space before it.
+    /// Streams log lines, each prefixed with its timestamp and a space.
     pub async fn log_lines(&self, namespace: &str, part: &LogPart<'_>) -> Result<BoxStream<'static, io::Result<String>>, WriteError> {
         let params = LogParams {
             container: self.container(namespace, part.pod, part.image),
@@ -78,7 +77,7 @@ impl Cluster {
     }
 }
 
-/// The beginning of the next line, whatever its bytes and its length are.
+/// Reads the next line, truncating it if it is too long and replacing invalid UTF-8.
 async fn line(log: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Option<String>> {
     let (mut kept, mut length) = (Vec::new(), 0);
     while let Some(piece) = log.fill_buf().await?.split_inclusive(|byte| *byte == b'\n').next() {

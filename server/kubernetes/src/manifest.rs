@@ -1,5 +1,4 @@
-//! One object whole, read when a person asks for it: what is kept in memory is pruned to what is read. What people hide in objects never leaves
-//! this room.
+//! Fetches a full object on demand, since cached objects are pruned. Sensitive values never leave this crate.
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Pod};
 use kube::{
@@ -15,19 +14,19 @@ use super::{
     write::{WriteError, within},
 };
 
-/// What `kubectl apply` remembers: the whole object once more, as text.
+/// The annotation in which `kubectl apply` stores a copy of the entire object.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// An object as it is now.
+/// An object just fetched from the API server.
 #[derive(Clone, Debug)]
 pub struct SeenObject {
     pub resource_version: String,
-    /// Without passwords, values of variables and managed fields.
+    /// The object without passwords, environment variable values or managed fields.
     pub value: Value,
 }
 
 impl Cluster {
-    /// The object; `None` where there is none, or where the kind is none that this panel reads.
+    /// Fetches an object. Returns `None` if it doesn't exist or its kind is unsupported.
     pub async fn manifest(&self, namespace: &str, object: &ObjectRef) -> Result<Option<SeenObject>, WriteError> {
         let Some(resource) = resource(object) else { return Ok(None) };
         let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
@@ -39,7 +38,7 @@ impl Cluster {
     }
 }
 
-/// The plural, for naming a permission.
+/// Returns the API group and plural, which name a permission.
 pub fn plural(object: &ObjectRef) -> Option<(String, String)> {
     resource(object).map(|resource| (resource.group, resource.plural))
 }

@@ -1,4 +1,4 @@
-//! The marks by which this panel knows what it made: names, labels and annotations. Nothing else in the project spells them.
+//! The names, labels and annotations that mark Menagerie's objects. No other module spells them out.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{Timestamp, action::setting::SettingChange};
@@ -6,21 +6,22 @@ use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 /// The field manager of every write.
 pub const MANAGER: &str = "menagerie";
-/// The label that names the maker.
+/// The label that names the managing tool.
 pub const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
-/// The label by which a person says whether a StatefulSet is an ensemble: `true` or `false`.
+/// The label with which a user declares whether a StatefulSet is an ensemble: `true` or `false`.
 pub const IS_ZOOKEEPER: &str = "menagerie.dev/zookeeper";
-/// The annotation with the version of the bundle: a later panel must know what an earlier one wrote.
+/// The annotation with the bundle version, which tells a later release what an earlier one wrote.
 pub const BUNDLE: &str = "menagerie.dev/bundle";
-/// The newest version.
+/// The current bundle version.
 pub const BUNDLE_VERSION: &str = "2";
-/// Those that this panel understands. To 1 a ConfigMap alone says whether the ensemble has served, and probes are scripts.
+/// In version 1, only a ConfigMap records whether the ensemble has served, and the probes are scripts.
 const BUNDLES: [&str; 2] = ["1", BUNDLE_VERSION];
 
-/// The annotation of a StatefulSet of ours whose ensemble has served: from then on a member with an empty volume joins, and never founds.
+/// The annotation on a managed StatefulSet whose ensemble has served. From then on, a member with an empty volume joins and never
+/// bootstraps a new ensemble.
 pub const FORMED: &str = "menagerie.dev/formed";
 
-/// Whether an ensemble of ours is known to have served, or known not to be noted as such; `None` where the StatefulSet does not tell.
+/// Returns whether a managed ensemble is marked as having served, or `None` if its bundle version doesn't record that on the StatefulSet.
 pub fn formed(meta: &ObjectMeta) -> Option<bool> {
     let note = |key: &str| meta.annotations.as_ref().and_then(|annotations| annotations.get(key));
     match note(FORMED) {
@@ -29,46 +30,47 @@ pub fn formed(meta: &ObjectMeta) -> Option<bool> {
     }
 }
 
-/// The annotation with the moment, in RFC 3339, at which this panel last wrote settings that members read at their start.
+/// The annotation with the time (RFC 3339) at which Menagerie last wrote settings that members read at start-up.
 pub const SETTINGS_WRITTEN: &str = "menagerie.dev/settings-written-at";
 
-/// When settings were last written, as the object that a person declares tells. What a person made of the annotation is nothing.
+/// Reads from the topmost resource when settings were last written. Ignores a malformed annotation.
 pub fn settings_written(meta: &ObjectMeta) -> Option<Timestamp> {
     let told = meta.annotations.as_ref()?.get(SETTINGS_WRITTEN)?;
     OffsetDateTime::parse(told, &Rfc3339).ok().map(Timestamp::from)
 }
 
-/// The annotation with the revision of the template by which members last served: what came after it has proven nothing yet.
+/// The annotation with the last template revision with which members served. Later revisions are unverified.
 pub const SERVED_REVISION: &str = "menagerie.dev/served-revision";
-/// The annotation with the settings that were written since a member last came up by them, as JSON, each with its value of before.
+/// The annotation with the settings changed since a member last started successfully, as JSON that includes their previous values.
 pub const SETTINGS_BEFORE: &str = "menagerie.dev/settings-before";
 
-/// The settings by which nobody had served yet when they were written. What a person made of the annotation is nothing.
+/// Returns the setting changes that were unverified when written. Ignores a malformed annotation.
 pub fn settings_before(meta: &ObjectMeta) -> Vec<SettingChange> {
     let noted = meta.annotations.as_ref().and_then(|annotations| annotations.get(SETTINGS_BEFORE));
     noted.and_then(|noted| serde_json::from_str(noted).ok()).unwrap_or_default()
 }
 
-/// The annotation with the operation that last had whoever runs the ensemble restart its members. By it an engine knows that it has told them.
+/// The annotation with the last operation that asked the owner to restart the members. It shows an engine that the request has already been
+/// made.
 pub const RESTART: &str = "menagerie.dev/restart";
 
-/// Annotations of a StatefulSet that was stopped: how many members it had, since when and by whom. They go with the start.
+/// Annotations on a stopped StatefulSet: its member count, and when and by whom it was stopped. Starting removes them.
 pub const STOPPED_MEMBERS: &str = "menagerie.dev/stopped-members";
 pub const STOPPED_AT: &str = "menagerie.dev/stopped-at";
 pub const STOPPED_BY: &str = "menagerie.dev/stopped-by";
 
-/// The annotation with an operator's own fields, as JSON, from before an upgrade until they are written back: the platform takes them away on the way,
-/// and a panel that ends in between must not lose them.
+/// The annotation with a JSON copy of an operator's `spec.deployment` during an upgrade. OpenSaola drops that field, and it must survive if
+/// Menagerie exits before restoring it.
 pub const KEPT_FIELDS: &str = "menagerie.dev/kept-deployment";
 
-/// Whether this panel made it, with a bundle that it understands.
+/// Returns whether Menagerie created the object with a supported bundle version.
 pub fn is_ours(meta: &ObjectMeta) -> bool {
     let label = meta.labels.as_ref().and_then(|labels| labels.get(MANAGED_BY));
     let bundle = meta.annotations.as_ref().and_then(|annotations| annotations.get(BUNDLE));
     label.is_some_and(|by| by == MANAGER) && bundle.is_some_and(|version| BUNDLES.contains(&version.as_str()))
 }
 
-/// The Secret of an ensemble's super-user.
+/// Returns the name of the Secret for an ensemble's superuser.
 pub fn super_secret(name: &str) -> String {
     format!("{name}-super")
 }

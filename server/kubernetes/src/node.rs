@@ -1,5 +1,5 @@
-//! A node as this room keeps it. A node's status names every image that lies there and more, and is written every few minutes: only what says
-//! whether it could take a pod is read from the wire at all.
+//! A minimal Node type for the cache. A full status lists every image on the node and is rewritten every few minutes, so only the fields
+//! that affect scheduling are deserialised.
 
 use std::borrow::Cow;
 
@@ -16,7 +16,7 @@ use serde::Deserialize;
 
 use super::Cluster;
 
-/// A node: its labels, its taints, and what it has for pods.
+/// A node's labels, taints and allocatable resources.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Node {
     pub metadata: ObjectMeta,
@@ -26,7 +26,7 @@ pub struct Node {
     pub status: NodeStatus,
 }
 
-/// Which pods it takes.
+/// Restrictions on the pods that a node accepts.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct NodeSpec {
@@ -34,14 +34,13 @@ pub struct NodeSpec {
     pub unschedulable: bool,
 }
 
-/// How it is.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct NodeStatus {
     pub allocatable: Allocatable,
 }
 
-/// What it has for pods.
+/// The resources available to pods.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Allocatable {
@@ -79,7 +78,7 @@ impl Resource for Node {
 }
 
 impl Node {
-    /// What placing a pod goes by. An effect that Kubernetes does not have yet is none that is known to repel.
+    /// Converts to the model used for scheduling checks. Ignores taints with an unknown effect.
     fn seen(&self) -> node::Node {
         let mut taints: Vec<node::Taint> = self.spec.taints.iter().filter_map(taint).collect();
         if self.spec.unschedulable && taints.iter().all(|taint| taint.key != CORDONED) {
@@ -101,14 +100,14 @@ fn taint(taint: &Taint) -> Option<node::Taint> {
 }
 
 impl Cluster {
-    /// Its nodes, from memory; `None` where they may not be read, or cannot be at the moment: then nothing is known of them.
+    /// Returns the cached nodes, or `None` if their watch is forbidden, failing or not yet synced.
     pub fn nodes(&self) -> Option<Vec<node::Node>> {
         let watched = self.objects.nodes.condition();
         let seen = || self.objects.nodes.all().iter().map(|node| node.seen()).collect();
         (watched.ready && watched.failing_since.is_none()).then(seen)
     }
 
-    /// The names of those that are cordoned, as last seen.
+    /// Returns the names of the nodes last seen as cordoned.
     pub fn cordoned(&self) -> Vec<String> {
         self.objects.nodes.all().iter().filter(|node| node.spec.unschedulable).filter_map(|node| node.metadata.name.clone()).collect()
     }

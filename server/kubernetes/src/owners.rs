@@ -1,5 +1,7 @@
-//! The objects of operators in one cluster: a kind is watched while the cluster serves it, which is asked now and then, so that an operator
-//! that nobody installed costs one small question. Knows who owns whom, by unique id and never by label: labels of two ensembles may be alike.
+//! The operators' custom resources in one cluster.
+//!
+//! A kind is watched only while periodic discovery finds it, so an operator that isn't installed costs one small request. Ownership is
+//! resolved by UID, never by label, because two ensembles may have the same labels.
 
 use std::{sync::Arc, time::Duration};
 
@@ -23,14 +25,13 @@ use super::{
     reflect::{Kind, Watching},
 };
 
-/// A definition that was installed shows within this time.
+/// A newly installed CRD is noticed within this time.
 const ASK_AGAIN: Duration = Duration::from_secs(20);
-/// A server that does not answer is asked again sooner.
 const ASK_AGAIN_SOON: Duration = Duration::from_secs(2);
-/// Longer chains are a mistake, or a circle.
+/// A longer ownership chain is a mistake or a cycle.
 const LONGEST_CHAIN: usize = 4;
 
-/// What may be served: group, version, plurals.
+/// The kinds to discover: group, version and plurals.
 const KINDS: [(&str, &str, &[&str]); 3] = [
     (Middleware::GROUP, Middleware::VERSION, PLATFORM),
     (Pravega::GROUP, Pravega::VERSION, &[Pravega::PLURAL]),
@@ -46,10 +47,9 @@ fn name_of<K: CustomKind>() -> KindName {
     (K::PLURAL, K::GROUP)
 }
 
-/// An object of an operator as a driver reads it.
+/// An operator's custom resource, in the form that drivers read.
 #[derive(Clone, Debug)]
 pub struct OwnerObject {
-    /// Whose it is.
     pub driver: DriverKind,
     pub kind: &'static str,
     pub api_version: String,
@@ -57,7 +57,7 @@ pub struct OwnerObject {
     pub body: Arc<Body>,
 }
 
-/// The kinds with their watches, and which of them the cluster serves; `None` until it was asked.
+/// A reflector per custom kind, and the kinds that the cluster serves (`None` before the first discovery).
 pub(super) struct Owners {
     pub middlewares: Kind<Custom<Middleware>>,
     pub pravega: Kind<Custom<Pravega>>,
@@ -75,7 +75,7 @@ impl Default for Owners {
 }
 
 impl Owners {
-    /// Follows every kind that is served until dropped. `touched` hears of each object that changed.
+    /// Watches every served kind until the future is dropped. Calls `on_change` for each changed object.
     pub(super) async fn follow(&self, watching: &Watching<'_>, touched: impl Fn(&ObjectMeta)) {
         let touched = &touched;
         tokio::join!(
@@ -91,12 +91,12 @@ impl Owners {
         );
     }
 
-    /// Whether it is known which kinds are served, and each of them has been read whole or is forbidden.
+    /// Returns whether discovery has run and every served kind is either synced or forbidden.
     pub(super) fn settled(&self) -> bool {
         self.served.borrow().is_some() && self.conditions().iter().all(|c| c.ready || c.forbidden.is_some())
     }
 
-    /// Whether objects of this driver can be made here.
+    /// Returns whether this driver's CRD is installed.
     pub(super) fn serves(&self, driver: DriverKind) -> bool {
         let name = match driver {
             DriverKind::OpenSaola => name_of::<Middleware>(),
@@ -111,7 +111,7 @@ impl Owners {
         self.served.borrow().as_ref().is_some_and(|served| served.contains(name))
     }
 
-    /// How the watches of what is served fare.
+    /// Returns the watch status of each served kind.
     pub(super) fn conditions(&self) -> Vec<Condition> {
         let all = [
             (name_of::<Middleware>(), self.middlewares.condition()),
@@ -125,7 +125,6 @@ impl Owners {
         all.into_iter().filter(|(name, _)| self.has(name)).map(|(_, condition)| condition).collect()
     }
 
-    /// Every object of every kind.
     pub(super) fn all(&self) -> Vec<OwnerObject> {
         let middlewares = self.middlewares.all().into_iter().map(|o| object(DriverKind::OpenSaola, &o));
         let pravega = self.pravega.all().into_iter().map(|o| object(DriverKind::Pravega, &o));
@@ -133,7 +132,7 @@ impl Owners {
         middlewares.chain(pravega).chain(stackable).collect()
     }
 
-    /// The objects of that name, one of each kind at most.
+    /// Returns the resources with this name, at most one per kind.
     pub(super) fn named(&self, namespace: &str, name: &str) -> Vec<OwnerObject> {
         let middleware = self.middlewares.find(namespace, name).map(|o| object(DriverKind::OpenSaola, &o));
         let pravega = self.pravega.find(namespace, name).map(|o| object(DriverKind::Pravega, &o));
@@ -141,7 +140,7 @@ impl Owners {
         [middleware, pravega, stackable].into_iter().flatten().collect()
     }
 
-    /// The known objects above this one, from the top down; the object itself is not among them.
+    /// Returns the object's known owners, topmost first, without the object itself.
     pub(super) fn above(&self, meta: &ObjectMeta) -> Vec<OwnerObject> {
         let mut chain = Vec::new();
         let mut below = meta.clone();
@@ -153,13 +152,14 @@ impl Owners {
         chain
     }
 
-    /// The known objects that own a StatefulSet, from the top down.
+    /// Returns a StatefulSet's known owners, topmost first.
     pub(super) fn of_set(&self, set: &StatefulSet) -> Vec<OwnerObject> {
         self.above(&set.metadata)
     }
 
-    /// Whether its controller is of a kind that is read whole, and is not there: an operator may make an object once more while it takes its leave of the
-    /// one that is deleted. Kubernetes collects it by itself.
+    /// Returns whether the object's controller is of a synced kind but doesn't exist.
+    ///
+    /// An operator may recreate a child while it finalises the deleted parent. Kubernetes garbage-collects that child.
     pub(super) fn is_bereft(&self, meta: &ObjectMeta) -> bool {
         let Some(owner) = controller(meta) else { return false };
         let kinds = [
@@ -205,13 +205,13 @@ impl Owners {
         }
     }
 
-    /// A definition that is deleted takes its objects with it.
+    /// Watches a kind while it is served. Deleting its CRD also deletes its objects.
     async fn while_served<K: CustomKind>(&self, kind: &Kind<Custom<K>>, watching: &Watching<'_>, touched: &impl Fn(&ObjectMeta)) {
         let follow = || kind.follow(watching, |object: &Custom<K>| touched(&object.metadata));
         self.while_has(name_of::<K>(), kind, watching, follow).await;
     }
 
-    /// What the platform has to make ensembles with lies wherever it keeps it.
+    /// Watches one of OpenSaola's supporting kinds cluster-wide, since its objects can be anywhere.
     async fn while_offered<K: CustomKind>(&self, kind: &Kind<Custom<K>>, watching: &Watching<'_>) {
         self.while_has(name_of::<K>(), kind, watching, || kind.follow_all(watching, |_| watching.changes.touch_everything())).await;
     }
@@ -237,12 +237,12 @@ impl Owners {
     }
 }
 
-/// Who makes an object anew when it is gone.
+/// Returns the reference to the object's controller, which recreates it after deletion.
 pub(super) fn controller(meta: &ObjectMeta) -> Option<&OwnerReference> {
     meta.owner_references.iter().flatten().find(|owner| owner.controller == Some(true))
 }
 
-/// Which kinds the API server has, in the versions that the drivers read.
+/// Returns the kinds that the API server serves in the versions that the drivers support.
 async fn served(client: &Client) -> kube::Result<Vec<KindName>> {
     let groups = client.list_api_groups().await?;
     let mut found = Vec::new();

@@ -1,5 +1,5 @@
-//! What Kubernetes lets this panel do, asked at start and every minute, so that no plan and no page asks. What is not known for certain counts
-//! as allowed: the dry run of a plan has the last word.
+//! Menagerie's Kubernetes permissions, checked at start-up and every minute so that plans and pages don't have to. An unknown permission
+//! counts as granted, because a plan's dry run makes the final decision.
 
 mod actions;
 mod ask;
@@ -18,29 +18,29 @@ pub use self::actions::{EVICT, HOLD, POLICY, needs, needs_of_trigger};
 use self::actions::{MAKE_NAMESPACE, every};
 use super::Cluster;
 
-/// Permissions change when a person changes them.
+/// Permissions change only when an administrator changes them.
 const PAUSE: Duration = Duration::from_secs(60);
-/// Between two looks whether the namespaces are known yet.
+/// How often to check whether the namespaces have synced.
 const FIRST_LOOK: Duration = Duration::from_millis(200);
-/// In more namespaces than these nothing is asked one by one.
+/// The limit on namespaces that are checked individually.
 const NAMESPACES: usize = 256;
 
-/// What is known to be missing.
+/// A cache of the permissions known to be missing.
 #[derive(Default)]
 pub(super) struct Permissions(RwLock<Missing>);
 
 #[derive(Default)]
 struct Missing {
-    /// Whether anything was asked yet.
+    /// Whether a check has completed.
     is_known: bool,
-    /// What is not given in all namespaces at once.
+    /// Permissions that aren't granted cluster-wide.
     everywhere: BTreeSet<Permission>,
-    /// Of these, what is not given in a namespace either.
+    /// The subset of `cluster_wide` that each namespace doesn't grant either.
     within: HashMap<String, BTreeSet<Permission>>,
 }
 
 impl Permissions {
-    /// Asks until dropped. Without an answer what was known stays.
+    /// Refreshes the cache until the future is dropped. A failed check keeps the previous result.
     pub(super) async fn follow(&self, cluster: &Cluster) {
         while !cluster.objects.ready() {
             tokio::time::sleep(FIRST_LOOK).await;
@@ -58,7 +58,7 @@ impl Permissions {
     }
 }
 
-/// Waits until a permission is given in a namespace, so that nothing is asked for in vain. Without an answer it counts as given, as everywhere.
+/// Waits until a permission is granted in a namespace, to avoid requests that would be denied. A failed check counts as granted.
 pub(super) async fn awaited(client: &Client, permission: &Permission, namespace: &str) {
     while ask::one(client, permission, Some(namespace)).await == Some(false) {
         tokio::time::sleep(PAUSE).await;
@@ -68,7 +68,7 @@ pub(super) async fn awaited(client: &Client, permission: &Permission, namespace:
 async fn asked(cluster: &Cluster) -> Option<Missing> {
     let mut everywhere = BTreeSet::new();
     for permission in every() {
-        // A panel of one namespace asks nothing about others.
+        // When restricted to one namespace, skip the cluster-wide checks.
         if cluster.namespace.is_some() || !ask::one(&cluster.client, &permission, None).await? {
             everywhere.insert(permission);
         }
@@ -87,18 +87,18 @@ async fn asked(cluster: &Cluster) -> Option<Missing> {
 }
 
 impl Cluster {
-    /// What is given in no namespace at all. Asked now; nothing without an answer.
+    /// Queries the permissions that no namespace grants. Returns `None` if the check fails.
     pub async fn lacking(&self) -> Option<Vec<Permission>> {
         let Missing { everywhere, within, .. } = asked(self).await?;
         Some(everywhere.into_iter().filter(|permission| within.values().all(|missing| missing.contains(permission))).collect())
     }
 
-    /// What the panel lacks of what an action needs in a namespace. From memory.
+    /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.
     pub fn missing(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
         self.lacks(needs(action, driver), namespace)
     }
 
-    /// Whether all of these are known to be given in a namespace: what nobody waits for is not tried in vain. From memory.
+    /// Returns whether the cache shows that all of these are granted in a namespace. Background work uses this to avoid denied requests.
     pub fn gives(&self, needs: &[Permission], namespace: &str) -> bool {
         self.permissions.read(|missing| {
             let lacked = missing.within.get(namespace).unwrap_or(&missing.everywhere);
@@ -106,7 +106,7 @@ impl Cluster {
         })
     }
 
-    /// What the panel lacks of these permissions in a namespace. From memory.
+    /// Returns those of `required` that Menagerie lacks in a namespace, from the cache.
     pub fn lacks(&self, needs: &[Permission], namespace: &str) -> Vec<Permission> {
         let is_there = self.namespace.as_deref() == Some(namespace)
             || self.objects.namespaces.find("", namespace).is_some()
@@ -115,14 +115,14 @@ impl Cluster {
         self.permissions.read(|missing| {
             let lacks = |permission: &&Permission| match missing.within.get(namespace) {
                 Some(within) => within.contains(*permission),
-                // Nobody could have bound a role in a namespace that is not there.
+                // A namespace that doesn't exist can't have a RoleBinding.
                 None => !is_there && missing.everywhere.contains(*permission),
             };
             needs.filter(lacks).cloned().collect()
         })
     }
 
-    /// Whether no namespace gives the port-forward.
+    /// Returns whether port forwarding is denied in every namespace.
     pub(super) fn lacks_port_forward(&self) -> bool {
         self.permissions.read(|missing| {
             let nowhere = missing.within.values().all(|within| within.contains(&PORT_FORWARD));

@@ -1,6 +1,7 @@
-//! What OpenSaola has in a cluster to make ensembles with. The package whose baseline is there is the one that new ensembles are made of: a
-//! baseline's name has no version, so the enabled package owns it. How a package fares only its Secret tells; of that, what stands on it is followed,
-//! never what is in it.
+//! The OpenSaola platform in a cluster: packages, baselines, operators and actions.
+//!
+//! New ensembles use the package that owns the baseline. A baseline's name has no version, so it belongs to the enabled package. A
+//! package's state is recorded only on its Secret, of which only the metadata is watched, never the data.
 
 mod facts;
 mod lock;
@@ -28,24 +29,24 @@ use super::{
 pub(super) const NAME: &str = "middleware.cn/packagename";
 pub(super) const VERSION: &str = "middleware.cn/packageversion";
 pub(super) const COMPONENT: &str = "middleware.cn/component";
-/// By this the platform knows Secrets that are packages.
+/// The label by which OpenSaola recognises a Secret as a package.
 pub(super) const PROJECT: (&str, &str) = ("middleware.cn/project", "opensaola");
-/// What it was called before. Packages of that time keep the word until they are installed again, and serve with it.
+/// OpenSaola's former name. Older packages keep this label value until they are reinstalled, and still work.
 const PROJECT_BEFORE: &str = "zeus-operator";
 
-/// The kinds with their watches.
+/// The reflectors for OpenSaola's kinds.
 #[derive(Default)]
 pub(super) struct Platform {
     pub packages: Kind<Custom<MiddlewarePackage>>,
     pub baselines: Kind<Custom<MiddlewareBaseline>>,
     pub operators: Kind<Custom<MiddlewareOperator>>,
     pub actions: Kind<Custom<MiddlewareAction>>,
-    /// Of these nothing but the page of packages depends, so what may not be read is said there.
+    /// Package Secrets. Only the packages page depends on them, so a missing permission is reported there.
     pub secrets: Kind<PartialObjectMeta<Secret>>,
 }
 
 impl Platform {
-    /// Follows the packages' Secrets until dropped, once that is allowed: it takes a role that not everybody binds.
+    /// Waits for permission, which comes from an optional role, then watches the package Secrets until the future is dropped.
     pub(super) async fn follow_secrets(&self, watching: &Watching<'_>) {
         permissions::awaited(&watching.client, &Permission::of("watch", "", "secrets"), watching.packages).await;
         let api = Api::namespaced(watching.client.clone(), watching.packages);
@@ -55,7 +56,7 @@ impl Platform {
 }
 
 impl Cluster {
-    /// The package that is enabled with an operator that is ready, or what lacks first.
+    /// Returns the enabled package with a ready operator, or the first missing prerequisite.
     pub(super) fn package(&self) -> Result<Package, PlatformLack> {
         if !self.objects.owners.serves(DriverKind::OpenSaola) {
             return Err(PlatformLack::Platform);
@@ -65,26 +66,25 @@ impl Cluster {
         Ok(Package { name, version, operator })
     }
 
-    /// The operators that are ready, in order of name.
+    /// Returns the ready operators, sorted by namespace and name.
     pub(super) fn ready_operators(&self) -> Vec<ReadyOperator> {
         let ready = self.operators().into_iter().filter(|row| row.is_ready && !row.baseline.is_empty());
         ready.map(|row| ReadyOperator { baseline: row.baseline, watches: row.watches }).collect()
     }
 
-    /// Baselines that are there, by name.
+    /// Returns the names of the existing baselines.
     pub fn baselines(&self) -> Vec<String> {
         let all = self.objects.owners.platform.baselines.all();
         all.iter().filter_map(|baseline| baseline.metadata.name.clone()).collect()
     }
 
-    /// Name and version of the package that is enabled.
+    /// Returns the name and version of the package that owns the baseline, which is the enabled one.
     fn enabled(&self) -> Option<(String, String)> {
         let baseline = self.objects.owners.platform.baselines.find("", BASELINE)?;
         label(&baseline.metadata, NAME).zip(label(&baseline.metadata, VERSION))
     }
 }
 
-/// Whether a Secret is a package.
 pub(super) fn is_package(secret: &ObjectMeta) -> bool {
     let project = secret.labels.as_ref().and_then(|labels| labels.get(PROJECT.0));
     project.is_some_and(|project| [PROJECT.1, PROJECT_BEFORE].contains(&project.as_str()))

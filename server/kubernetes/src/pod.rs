@@ -1,5 +1,5 @@
-//! A pod as this room keeps it. Pods are by far the most objects of a cluster, and Kubernetes' own type has room for every field that there is:
-//! empty or not, several kilobytes each. So only what is read here is read from the wire at all.
+//! A minimal Pod type for the cache. Pods are by far the most numerous objects, and the full type takes several kilobytes even when empty,
+//! so only the fields in use are deserialised.
 
 use std::borrow::Cow;
 
@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::owners::controller;
 
-/// A pod: whose it is, where it runs, how its containers fare.
+/// A pod's owner, placement and container status.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Pod {
     pub metadata: ObjectMeta,
@@ -20,24 +20,22 @@ pub struct Pod {
     pub spec: PodSpec,
     #[serde(default)]
     pub status: PodStatus,
-    /// The revision of the StatefulSet's template that it was made of, from its label.
+    /// The StatefulSet revision that the pod was created from, taken from its label.
     #[serde(skip)]
     pub revision: Option<String>,
 }
 
 impl Pod {
-    /// Who makes it anew when it is gone; nobody does where a person made it.
+    /// Returns the controller that recreates the pod, or `None` for a bare pod.
     pub fn maker(&self) -> Option<&OwnerReference> {
         controller(&self.metadata)
     }
 
-    /// Whether a StatefulSet made it.
     pub fn is_of_stateful_set(&self) -> bool {
         self.maker().is_some_and(|owner| owner.kind == "StatefulSet")
     }
 }
 
-/// What it shall be.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct PodSpec {
@@ -46,18 +44,18 @@ pub struct PodSpec {
     pub volumes: Vec<Volume>,
 }
 
-/// A container, its image, and what is mounted into it.
+/// A container's image and mounts.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "WholeContainer")]
 pub struct Container {
     pub name: String,
     pub image: Option<String>,
     pub volume_mounts: Vec<VolumeMount>,
-    /// What tells whether it runs ZooKeeper. Of pods that a StatefulSet made its template tells that, and nothing is kept here.
+    /// The fields needed to recognise ZooKeeper. Dropped for StatefulSet pods, which are recognised by their template.
     pub server: Option<Box<KubeContainer>>,
 }
 
-/// What is read of it from the wire. Of variables only the names: people put secrets there.
+/// The deserialised fields of a container. Environment variables keep only their names, because values may be secrets.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct WholeContainer {
@@ -92,7 +90,6 @@ impl From<WholeContainer> for Container {
     }
 }
 
-/// Where a volume is mounted.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct VolumeMount {
@@ -100,7 +97,6 @@ pub struct VolumeMount {
     pub mount_path: String,
 }
 
-/// A volume, and what becomes of it when the pod ends.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "WholeVolume")]
 pub struct Volume {
@@ -108,20 +104,20 @@ pub struct Volume {
     pub kind: VolumeKind,
 }
 
-/// What becomes of a volume when the pod ends.
+/// A volume's source, classified by what happens to the data when the pod is deleted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VolumeKind {
-    /// Its claim has it.
+    /// Stays in the claim with this name.
     Claim(String),
-    /// It is gone, too.
+    /// Is deleted with the pod.
     OfPod,
-    /// It stays on its node.
+    /// Stays on the node.
     OfNode,
-    /// It stays where it is, on the network.
+    /// Stays on network storage.
     Outside,
-    /// Nothing is written there: a ConfigMap, a Secret and the like.
+    /// Is never written: a ConfigMap, Secret or similar.
     Given,
-    /// Its driver decides.
+    /// Depends on the CSI driver.
     Unknown,
 }
 
@@ -133,7 +129,7 @@ impl From<WholeVolume> for Volume {
 }
 
 impl VolumeKind {
-    /// What its source says. Those that are not named are shares and disks of clouds, from the time before claims.
+    /// Classifies a volume. Sources not listed here are network shares and cloud disks that predate claims.
     pub fn of(volume: &WholeVolume) -> Self {
         let given = [volume.config_map.is_some(), volume.secret.is_some(), volume.projected.is_some(), volume.downward_api.is_some()];
         if let Some(claim) = &volume.persistent_volume_claim {
@@ -151,13 +147,12 @@ impl VolumeKind {
         }
     }
 
-    /// The claim's name, where it is one.
+    /// Returns the claim's name if the volume is a claim.
     pub fn claim(self) -> Option<String> {
         if let VolumeKind::Claim(claim) = self { Some(claim) } else { None }
     }
 }
 
-/// How it is.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct PodStatus {
@@ -172,7 +167,6 @@ pub struct PodStatus {
     pub init_container_statuses: Vec<ContainerStatus>,
 }
 
-/// One of its conditions.
 #[derive(Clone, Debug, Deserialize)]
 pub struct PodCondition {
     #[serde(rename = "type")]
@@ -182,7 +176,6 @@ pub struct PodCondition {
     pub message: Option<String>,
 }
 
-/// How a container fares.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ContainerStatus {

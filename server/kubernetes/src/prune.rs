@@ -1,5 +1,6 @@
-//! What is kept of each object: an allow-list per kind, applied before an object enters memory (a third of the memory of whole objects at
-//! five thousand pods). Values of environment variables are dropped but for a few, because people put secrets there.
+//! Prunes objects before they are cached, with an allow-list of fields per kind. At 5,000 pods this cuts memory to a third.
+//!
+//! Most environment variable values are dropped, because they may be secrets.
 
 mod node;
 mod pod;
@@ -21,24 +22,26 @@ use k8s_openapi::{
 use kube::{Resource, core::PartialObjectMeta};
 use serde::de::DeserializeOwned;
 
-/// A kind that this room watches.
+/// A kind that this crate watches and caches.
 pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned + Debug + Send + Sync + 'static {
-    /// Whether the object can matter at all.
+    /// Returns whether the object is worth caching.
     fn matters(&self) -> bool {
         true
     }
 
-    /// The object with what is read, and nothing else.
+    /// Drops the fields that Menagerie doesn't read.
     fn pruned(self) -> Self;
 
-    /// The same as it stays in memory. A list that was read from JSON has room for four at least, of containers and volumes that take a
-    /// kilobyte each; its copy has room for what is in it.
+    /// Prunes the object and releases spare capacity.
+    ///
+    /// A deserialised `Vec` has capacity for at least four elements, and containers and volumes take a kilobyte each. A clone allocates
+    /// only what it needs.
     fn kept(self) -> Self {
         self.pruned().clone()
     }
 }
 
-/// What identifies an object and ties it to others; of the annotations, only those that are read.
+/// Keeps the fields that identify an object and link it to others, and the annotations that Menagerie reads.
 pub(super) fn identity(meta: ObjectMeta) -> ObjectMeta {
     ObjectMeta {
         name: meta.name,
@@ -64,7 +67,7 @@ fn told(annotations: Annotations) -> Annotations {
     annotations.into_iter().filter(|(key, _)| read(key) || key.ends_with("/is-default-class")).collect()
 }
 
-/// Packages of OpenSaola. Only what stands on a Secret is asked for, never what is in it.
+/// OpenSaola packages. Only a Secret's metadata is requested, never its data.
 impl Watched for PartialObjectMeta<Secret> {
     fn pruned(self) -> Self {
         Self { metadata: identity(self.metadata), ..self }
@@ -122,7 +125,7 @@ impl Watched for PodDisruptionBudget {
 }
 
 impl Watched for EndpointSlice {
-    /// Slices of pods only: their target names the pod.
+    /// Accepts only slices of pods, whose `targetRef` names the pod.
     fn matters(&self) -> bool {
         self.endpoints.iter().any(|endpoint| endpoint.target_ref.is_some())
     }
@@ -134,7 +137,7 @@ impl Watched for EndpointSlice {
     }
 }
 
-/// Where OpenShift says from which range the users of a namespace's pods come. It refuses pods that name others.
+/// The annotation with the range of user IDs that OpenShift allows in a namespace. It rejects pods that specify others.
 pub(super) const USERS: &str = "openshift.io/sa.scc.uid-range";
 
 impl Watched for Namespace {

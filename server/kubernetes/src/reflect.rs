@@ -1,5 +1,5 @@
-//! The objects of one cluster in memory: a reflector for each kind, and which StatefulSet each change touches. Nothing here asks the API
-//! server for a list on somebody's behalf.
+//! The object cache of one cluster: a reflector per kind, and the mapping from each change to the StatefulSets that it affects. Reads never
+//! send a list request to the API server.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -36,7 +36,7 @@ use super::{
     prune::Watched,
 };
 
-/// One kind: its watch, and the objects by name.
+/// The watch and the cached objects of one kind.
 pub(super) struct Kind<K: Watched + Lookup<DynamicType = ()>> {
     feed: Feed,
     writer: Mutex<Writer<K>>,
@@ -63,8 +63,7 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
         self.store.state()
     }
 
-    /// Follows those in the namespaces where ensembles are looked for, until dropped. `touched` hears of every object that changed after the first
-    /// full state.
+    /// Watches the namespaces in scope until the future is dropped. Calls `on_change` for each object that changes after the initial list.
     pub(super) async fn follow(&self, watching: &Watching<'_>, touched: impl Fn(&K))
     where
         K: Resource<Scope = NamespaceResourceScope>,
@@ -72,17 +71,17 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
         self.follow_some(watching, (watching.api(), Config::default()), touched).await;
     }
 
-    /// The same for all that the cluster has.
+    /// Like `watch`, for the entire cluster.
     pub(super) async fn follow_all(&self, watching: &Watching<'_>, touched: impl Fn(&K)) {
         self.follow_some(watching, (Api::all(watching.client.clone()), Config::default()), touched).await;
     }
 
-    /// The same for those that an address and labels choose.
+    /// Like `watch`, with a custom `Api` and selectors.
     pub(super) async fn follow_some(&self, watching: &Watching<'_>, some: (Api<K>, Config), touched: impl Fn(&K)) {
         let mut writer = self.writer.lock().await;
         let take = |event: Event<K>| {
             let event = match event {
-                // An object that stopped to matter leaves memory as if it were deleted.
+                // Treat an object that is no longer relevant as deleted.
                 Event::Apply(object) if !object.matters() => Event::Delete(object),
                 Event::InitApply(object) if !object.matters() => return,
                 event => event,
@@ -100,7 +99,7 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
         self.feed.follow(watching.cluster, some, watching.clock, take, || watching.changes.touch_everything()).await;
     }
 
-    /// Forgets every object: the kind is served no more.
+    /// Empties the cache when the kind is no longer served.
     pub(super) async fn clear(&self) {
         let mut writer = self.writer.lock().await;
         writer.apply_watcher_event(&Event::Init);
@@ -113,10 +112,10 @@ impl<K: Watched + Lookup<DynamicType = ()>> Kind<K> {
     }
 }
 
-/// What every watch of a cluster needs.
+/// The context shared by all watches of a cluster.
 pub(super) struct Watching<'a> {
     pub cluster: &'a str,
-    /// The only namespace in which ensembles are looked for, where there is one.
+    /// The only namespace in scope, or `None` for all.
     pub namespace: Option<&'a str>,
     /// The namespace of OpenSaola's packages.
     pub packages: &'a str,
@@ -126,7 +125,7 @@ pub(super) struct Watching<'a> {
 }
 
 impl Watching<'_> {
-    /// Where ensembles and what belongs to them are looked for.
+    /// Returns an `Api` for the namespaces in scope.
     fn api<K: Resource<DynamicType = (), Scope = NamespaceResourceScope>>(&self) -> Api<K> {
         match self.namespace {
             Some(namespace) => Api::namespaced(self.client.clone(), namespace),
@@ -134,14 +133,14 @@ impl Watching<'_> {
         }
     }
 
-    /// The namespaces that matter.
+    /// Returns the `Api` and selector that watch the Namespace objects in scope.
     fn namespaces(&self) -> (Api<Namespace>, Config) {
         let only = self.namespace.map(|namespace| Config::default().fields(&format!("metadata.name={namespace}")));
         (Api::all(self.client.clone()), only.unwrap_or_default())
     }
 }
 
-/// Every kind of one cluster.
+/// The reflectors of one cluster.
 #[derive(Default)]
 pub(super) struct Objects {
     pub stateful_sets: Kind<StatefulSet>,
@@ -159,7 +158,7 @@ pub(super) struct Objects {
 }
 
 impl Objects {
-    /// Follows every kind until dropped. A kind that is forbidden leaves the others alone.
+    /// Watches every kind until the future is dropped. A forbidden kind doesn't affect the others.
     pub(super) async fn follow(&self, watching: &Watching<'_>) {
         let changes = watching.changes;
         let maker_of_pod = |pod: &Pod| {
@@ -181,7 +180,7 @@ impl Objects {
             self.slices.follow(watching, |slice| self.touch_targets(changes, slice)),
             self.namespaces.follow_some(watching, watching.namespaces(), |_| {}),
             self.storage_classes.follow_all(watching, |_| {}),
-            // Plans look at nodes; no ensemble is another one because of them.
+            // Only plans read nodes, so a node change affects no ensemble.
             self.nodes.follow_all(watching, |_| {}),
             self.events_feed
                 .follow(watching.cluster, (watching.api::<CoreEvent>(), Config::default()), watching.clock, take_event, || changes
@@ -189,21 +188,20 @@ impl Objects {
         );
     }
 
-    /// Whether everything that may be read has been read.
+    /// Returns whether every kind is synced or forbidden. StatefulSets and pods must be synced.
     pub(super) fn ready(&self) -> bool {
         self.conditions().iter().all(|c| c.ready || c.forbidden.is_some())
             && self.essential().iter().all(|c| c.ready)
             && self.owners.settled()
     }
 
-    /// The earliest failure that makes what is in memory doubtful. A forbidden kind does so only when it is one without which nothing
-    /// can be said.
+    /// Returns the earliest failure that may have left the cache stale. A forbidden kind counts only if it is essential.
     pub(super) fn failing_since(&self) -> Option<Timestamp> {
         let others = self.conditions().into_iter().chain(self.owners.conditions()).filter(|c| c.forbidden.is_none());
         others.chain(self.essential()).filter_map(|c| c.failing_since).min()
     }
 
-    /// What the API server does not let this panel read.
+    /// Returns the read permissions that the API server has denied.
     pub(super) fn forbidden(&self) -> Vec<Permission> {
         self.conditions().into_iter().chain(self.owners.conditions()).filter_map(|c| c.forbidden).collect()
     }
@@ -227,7 +225,7 @@ impl Objects {
         ]
     }
 
-    /// What changed belongs to the ensemble of its own name, or to that of an object above it; a name too many costs one look.
+    /// Marks the names of the object and its owners as changed, since any of them may be the ensemble's. An extra name costs one lookup.
     fn touch_chain(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         changes.touch(namespace, meta.name.as_deref().unwrap_or_default());
@@ -243,8 +241,8 @@ impl Objects {
         }
     }
 
-    /// A claim's name is `<template>-<set>-<ordinal>`, and both may contain dashes: every set of the namespace that fits is touched, and every one
-    /// whose pods name the claim themselves.
+    /// Marks every StatefulSet in the namespace that references the claim or matches its name. `<template>-<set>-<ordinal>` is ambiguous,
+    /// because both names may contain dashes.
     fn touch_claim(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         for set in self.stateful_sets.within(namespace).iter().filter(|set| names_claim(set, meta.name.as_deref())) {
@@ -276,7 +274,7 @@ impl Objects {
         }
     }
 
-    /// The StatefulSets whose pods are endpoints of the slice.
+    /// Marks the StatefulSets whose pods are endpoints of the slice.
     fn touch_targets(&self, changes: &Changes, slice: &EndpointSlice) {
         let namespace = slice.metadata.namespace.as_deref().unwrap_or_default();
         let pods = slice.endpoints.iter().filter_map(|endpoint| endpoint.target_ref.as_ref()?.name.as_deref());
@@ -292,12 +290,13 @@ fn names_claim(set: &StatefulSet, claim: Option<&str>) -> bool {
 
 pub(super) type Labels = BTreeMap<String, String>;
 
-/// Whether a selector picks the pods of a StatefulSet. An empty one, which Kubernetes reads as "none" or "all", picks nothing here.
+/// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes reads as "none" or "all" depending on the
+/// kind, matches nothing.
 pub(super) fn selects(selector: &Labels, set: &StatefulSet) -> bool {
     picks(selector, set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()).and_then(|meta| meta.labels.as_ref()))
 }
 
-/// The same of the labels of a pod.
+/// Like `selects`, for a pod's labels.
 pub(super) fn picks(selector: &Labels, labels: Option<&Labels>) -> bool {
     !selector.is_empty() && labels.is_some_and(|labels| selector.iter().all(|(key, value)| labels.get(key) == Some(value)))
 }

@@ -1,4 +1,4 @@
-//! What is there of ZooKeeper beside the ensembles that are shown: volumes that a deletion kept, and StatefulSets that a person or a doubt keeps off the list.
+//! ZooKeeper objects outside the listed ensembles: volumes retained after a deletion, and StatefulSets that are opted out or unconfirmed.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -12,21 +12,21 @@ use serde_json::json;
 
 use super::{Cluster, WriteError, driver, left_behind::INSTANCE, mark, write::within};
 
-/// Namespace and name of an ensemble, and whether an operator made its volumes.
+/// An ensemble's namespace and name, and whether an operator created its volumes.
 type Whose = (String, String, bool);
-/// Each with its member's place.
+/// Claims with their ordinals.
 type Claims = Vec<(u16, Arc<PersistentVolumeClaim>)>;
 
-/// A StatefulSet that may run ZooKeeper and is not shown.
+/// A StatefulSet that might run ZooKeeper but isn't listed as an ensemble.
 pub struct Unshown {
     pub name: EnsembleName,
     pub image: Option<String>,
-    /// Whether a person said so.
+    /// Whether a user has labelled it as not ZooKeeper.
     pub is_labelled: bool,
 }
 
 impl Cluster {
-    /// The volumes of ensembles that are gone.
+    /// Returns the volumes of deleted ensembles.
     pub fn kept_volumes(&self) -> Vec<KeptVolumes> {
         let mut found: BTreeMap<Whose, Claims> = BTreeMap::new();
         for claim in self.objects.claims.all() {
@@ -41,12 +41,11 @@ impl Cluster {
         found.map(|((space, base, by_operator), claims)| kept(EnsembleName::new(self.name(), space, base), by_operator, claims)).collect()
     }
 
-    /// Those of this ensemble.
     pub fn kept_of(&self, name: &EnsembleName) -> Option<KeptVolumes> {
         self.kept_volumes().into_iter().find(|kept| kept.ensemble == *name)
     }
 
-    /// StatefulSets that are no ensemble by a person's word, or may be one by their looks and have not answered as a server.
+    /// Returns the StatefulSets that a user has opted out, and the candidates that no probe has confirmed.
     pub fn unshown(&self) -> Vec<Unshown> {
         let sets = self.objects.stateful_sets.all().into_iter().filter(|set| self.objects.owners.of_set(set).is_empty());
         let unshown = |set: Arc<k8s_openapi::api::apps::v1::StatefulSet>| {
@@ -59,7 +58,7 @@ impl Cluster {
         sets.filter_map(unshown).collect()
     }
 
-    /// Notes on a StatefulSet whether it is an ensemble: that counts more than its looks.
+    /// Labels a StatefulSet as an ensemble or not, which overrides recognition.
     pub async fn declare(&self, namespace: &str, stateful_set: &str, is_ensemble: bool) -> Result<(), WriteError> {
         let sets: Api<k8s_openapi::api::apps::v1::StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let patch = json!({"metadata": {"labels": {mark::IS_ZOOKEEPER: is_ensemble.to_string()}}});
@@ -75,8 +74,9 @@ fn kept(ensemble: EnsembleName, by_operator: bool, mut claims: Claims) -> KeptVo
     KeptVolumes { ensemble, volumes, made: made.map(Timestamp::from_ms), by_operator, last_size: None }
 }
 
-/// Namespace and name of the ensemble that a claim was made for, whether an operator made it, and the member's place. Labels tell it: Kubernetes gives claims
-/// those by which a StatefulSet selects its pods, and pravega's operator writes its object's name and uid.
+/// Identifies a claim's ensemble and ordinal from its name and labels.
+///
+/// Kubernetes copies the StatefulSet's selector labels to its claims, and the pravega operator adds its resource's name and UID.
 fn owner(claim: &PersistentVolumeClaim) -> Option<(Whose, u16)> {
     let (name, labels) = (claim.metadata.name.as_deref()?, claim.metadata.labels.as_ref()?);
     let (base, ordinal) = name.strip_prefix("data-")?.rsplit_once('-')?;

@@ -1,5 +1,6 @@
-//! The writes that an operation needs, each guarded by what was seen: a pod's or a claim's uid, a StatefulSet's resource version. With
-//! `dry_run` the API server says what it would answer and changes nothing. Nothing here tries twice: a conflict is an answer.
+//! The writes that operations perform, each with a precondition: the UID of a pod or claim, or the resource version of a StatefulSet.
+//!
+//! With `dry_run`, the API server validates the request and changes nothing. Nothing is retried; conflicts are returned to the caller.
 
 mod delete;
 mod error;
@@ -45,41 +46,41 @@ pub use trigger::{RestartOrder, SeenTrigger};
 
 use super::{Cluster, mark};
 
-/// Longest time for one write; a webhook may take ten seconds of it.
+/// The timeout for one request. An admission webhook may take ten seconds of it.
 const LIMIT: Duration = Duration::from_secs(15);
 
-/// What became of an object that was to be deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deleted {
-    /// It is marked for deletion now.
+    /// The object is now marked for deletion.
     Marked,
-    /// There is no object of that name.
+    /// No object has this name.
     Absent,
-    /// There is another one of that name: the one that was meant is gone.
+    /// The object is gone, and another one has its name.
     Another,
 }
 
 impl Cluster {
-    /// Deletes the pod with this uid and no other of its name. The StatefulSet makes a new one.
+    /// Deletes the pod if it has this UID. The StatefulSet recreates it.
     pub async fn delete_pod(&self, namespace: &str, pod: &str, uid: &str, dry_run: bool) -> Result<Deleted, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         delete_seen(&pods, format!("Pod {pod}"), pod, uid, dry_run, None).await
     }
 
-    /// Deletes the claim with this uid, and with it, by most storage classes, the data.
+    /// Deletes the claim if it has this UID. With most storage classes, this also deletes the data.
     pub async fn delete_claim(&self, namespace: &str, claim: &str, uid: &str) -> Result<Deleted, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         delete_seen(&claims, format!("PersistentVolumeClaim {claim}"), claim, uid, false, None).await
     }
 
-    /// The uid of a claim; `None` where there is none. Asked, not remembered: a claim that was made anew must not be deleted for the old one.
+    /// Fetches a claim's UID, or `None` if it doesn't exist. Bypasses the cache, so that a recreated claim is never deleted in place of the
+    /// old one.
     pub async fn claim_uid(&self, namespace: &str, claim: &str) -> Result<Option<String>, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let found = within(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
         Ok(found.and_then(|claim| claim.metadata.uid))
     }
 
-    /// The present resource version and uid of a StatefulSet, and its `spec.replicas`.
+    /// Fetches a StatefulSet's UID, resource version and `spec.replicas`.
     pub async fn replicas_of(&self, namespace: &str, name: &str) -> Result<Option<SeenReplicas>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let found = within(format!("StatefulSet {name}"), sets.get_opt(name)).await?;
@@ -90,7 +91,7 @@ impl Cluster {
         }))
     }
 
-    /// Writes `spec.replicas`, if the StatefulSet is still the version that was seen.
+    /// Sets `spec.replicas` if the resource version still matches.
     pub async fn set_replicas(&self, namespace: &str, name: &str, replicas: u16, seen: &str, dry_run: bool) -> Result<(), WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let patch = json!({"metadata": {"resourceVersion": seen}, "spec": {"replicas": replicas}});
@@ -99,7 +100,7 @@ impl Cluster {
     }
 }
 
-/// A StatefulSet as asked just now.
+/// A StatefulSet's replica count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenReplicas {
     pub uid: String,
@@ -107,7 +108,7 @@ pub struct SeenReplicas {
     pub replicas: u16,
 }
 
-/// Deletes the object with the uid that was seen. Without a `propagation` Kubernetes has its own way for the kind.
+/// Deletes the object if it has this UID. Without `propagation`, the kind's default policy applies.
 async fn delete_seen<K>(
     api: &Api<K>,
     object: String,
@@ -124,13 +125,13 @@ where
     match within(object, api.delete(name, &params)).await {
         Ok(_) => Ok(Deleted::Marked),
         Err(WriteError::Gone { .. }) => Ok(Deleted::Absent),
-        // The only precondition is the uid, so the only conflict is another object of that name.
+        // The UID is the only precondition, so a conflict means that another object has this name.
         Err(WriteError::Conflict { .. }) => Ok(Deleted::Another),
         Err(error) => Err(error),
     }
 }
 
-/// Waits for an answer no longer than the limit.
+/// Awaits a request for up to `REQUEST_TIMEOUT`. `object` names its target in errors.
 pub(crate) async fn within<T>(object: String, asked: impl Future<Output = kube::Result<T>>) -> Result<T, WriteError> {
     match tokio::time::timeout(LIMIT, asked).await {
         Ok(answer) => answer.map_err(|source| WriteError::of(object, source)),

@@ -1,5 +1,6 @@
-//! A runtime for one cluster whose kubeconfig names a program that signs in. The library waits for that program in the middle of a request, and everything
-//! else on the same threads with it.
+//! A separate runtime for a cluster that authenticates with an exec plugin.
+//!
+//! kube blocks on the plugin in the middle of a request, which would stall all other tasks on the same threads.
 
 use std::io;
 
@@ -12,7 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 pub(super) struct Apart {
     program: String,
     handle: Handle,
-    /// There until this is dropped.
+    /// Only `None` during `drop`.
     runtime: Option<Runtime>,
 }
 
@@ -26,14 +27,14 @@ impl Apart {
         &self.program
     }
 
-    /// Ends the work when nobody waits for it any more.
+    /// Runs `work` on this runtime. Dropping the returned future aborts it.
     pub(super) async fn run<T: Send + 'static>(&self, work: impl Future<Output = T> + Send + 'static) -> Result<T, JoinError> {
         AbortOnDropHandle::new(self.handle.spawn(work)).await
     }
 }
 
 impl Drop for Apart {
-    /// To wait for the program here would hold up whoever drops this.
+    /// Shuts down in the background, because waiting for the plugin would block the caller.
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.take() {
             runtime.shutdown_background();

@@ -1,4 +1,4 @@
-//! What the library says of an access that cannot be used, without what files and programs contain: that may be a secret.
+//! Converts kube's access errors, omitting file contents and plugin output, which may contain secrets.
 
 use std::io;
 
@@ -10,7 +10,7 @@ use kube::{
 use menagerie_model::kubernetes::no_access::{NoAccess, ProgramEnd};
 use tracing::warn;
 
-/// So much of what a program complains of is logged.
+/// Limit on how much of a plugin's stderr is logged.
 const LONGEST_COMPLAINT: usize = 300;
 
 pub(super) fn of_kubeconfig(error: &KubeconfigError) -> NoAccess {
@@ -38,7 +38,7 @@ pub(super) fn of_client(error: &Error, program: Option<&str>) -> NoAccess {
     match error {
         Error::Auth(error) => of_sign_in(error, program),
         Error::InferKubeconfig(error) => of_kubeconfig(error),
-        // Its address may have a password.
+        // The proxy URL may contain a password.
         Error::ProxyProtocolUnsupported { .. } | Error::ProxyProtocolDisabled { .. } => {
             NoAccess::Unusable("the proxy is of a kind that the panel does not know".into())
         }

@@ -1,4 +1,4 @@
-//! The files of an access, and whether one of them is another one now. What Kubernetes mounts is changed below a link, which shows here as well.
+//! Detects changes to a kubeconfig and the files it references. Also detects the symlink swap with which Kubernetes updates mounted files.
 
 use std::{
     fs,
@@ -9,11 +9,11 @@ use std::{
 #[derive(Debug, Default)]
 pub(super) struct Files(Vec<(PathBuf, Stamp)>);
 
-/// Nothing where there is no such file.
+/// Modification time and size; `None` if the file doesn't exist.
 type Stamp = Option<(SystemTime, u64)>;
 
 impl Files {
-    /// To be called before it is read, so that no change is missed.
+    /// Starts tracking a file. Call this before reading it, so that no change is missed.
     pub(super) fn add(&mut self, path: impl Into<PathBuf>) {
         let path = path.into();
         let stamp = stamp(&path);

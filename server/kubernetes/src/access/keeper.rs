@@ -1,4 +1,4 @@
-//! Makes the way to a cluster, and another one whenever there is a reason.
+//! Builds a cluster's client, and rebuilds it when the kubeconfig changes or the credentials expire or are rejected.
 
 use std::{pin::pin, sync::Arc, time::Duration};
 
@@ -11,9 +11,9 @@ use tokio::time::{sleep, timeout};
 use super::{Known, apart::Apart, fault, files::Files, read::read, way::Way};
 
 const LOOK_PAUSE: Duration = Duration::from_secs(5);
-/// Where one try after the other fails, they have up to so many looks between them.
+/// Maximum number of poll intervals between failed attempts.
 const MOST_LOOKS: u32 = 12;
-/// A program that signs in and needs longer is told of. It may still end, and no second one is started beside it.
+/// A slower plugin is reported as hanging. It may still finish, and no second one is started meanwhile.
 const PROGRAM_LIMIT: Duration = Duration::from_secs(15);
 
 pub(super) async fn keep(config: ClusterConfig, known: Arc<Known>) {
@@ -30,7 +30,7 @@ pub(super) async fn keep(config: ClusterConfig, known: Arc<Known>) {
     }
 }
 
-/// Waits until another way may be a better one, and answers how long to wait for the next.
+/// Waits until the client should be rebuilt, and returns the next backoff in poll intervals.
 async fn until_needed(known: &Known, files: &Files, ends: Option<Timestamp>, mut looks: u32) -> u32 {
     for looked in 1.. {
         sleep(LOOK_PAUSE).await;

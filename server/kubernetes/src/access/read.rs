@@ -1,4 +1,4 @@
-//! What a configuration says of the way to an API server.
+//! Loads the kube client configuration for a cluster.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use super::{fault, files::Files};
 
 const CONNECT_LIMIT: Duration = Duration::from_secs(3);
 
-/// The access as it stands in a kubeconfig, or as Kubernetes gives it to a pod, and the files that it consists of.
+/// Loads the kubeconfig or the in-cluster configuration, and adds the files it depends on to `files`.
 pub(super) async fn read(config: &ClusterConfig, files: &mut Files) -> Result<Config, NoAccess> {
     let mut access = match &config.kubeconfig {
         Some(file) => {
@@ -25,12 +25,12 @@ pub(super) async fn read(config: &ClusterConfig, files: &mut Files) -> Result<Co
         None => Config::incluster().map_err(|error| fault::of_pod(&error))?,
     };
     access.connect_timeout = Some(CONNECT_LIMIT);
-    // Watches and port-forwards live long; every other call gets its own limit.
+    // Watches and port-forwards are long-lived. Every other call sets its own timeout.
     access.read_timeout = None;
-    // Whoever asks decides whether to ask again: a budget's "not now" must not be answered by the same request once more.
+    // Callers decide whether to retry: an eviction that a PodDisruptionBudget refused must not be repeated automatically.
     access.default_retry = false;
     if let Some(program) = &mut access.auth_info.exec {
-        // Nobody sits there whom it could ask.
+        // There is no user to prompt.
         program.interactive_mode = Some(ExecInteractiveMode::Never);
     }
     Ok(access)
@@ -47,7 +47,7 @@ async fn from(kubeconfig: Kubeconfig, context: Option<String>, files: &mut Files
     let mut access = Config::from_custom_kubeconfig(kubeconfig, &options).await.map_err(|error| fault::of_kubeconfig(&error))?;
     let is_used = |cluster: &&Cluster| cluster.server.as_ref().and_then(|server| server.parse().ok()).as_ref() == Some(&access.cluster_url);
     let names_proxy = clusters.iter().filter_map(|named| named.cluster.as_ref()).filter(is_used).any(|cluster| cluster.proxy_url.is_some());
-    // kube looks for the proxy itself in NO_PROXY, and not for the API server.
+    // kube checks NO_PROXY against the proxy's URL instead of the API server's.
     if !names_proxy && Matcher::from_env().intercept(&access.cluster_url).is_none() {
         access.proxy_url = None;
     }

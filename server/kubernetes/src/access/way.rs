@@ -1,4 +1,4 @@
-//! A client of one moment, as files and programs gave it.
+//! A client built from one version of a cluster's credentials.
 
 use std::sync::Arc;
 
@@ -11,12 +11,12 @@ use super::apart::Apart;
 #[derive(Clone)]
 pub(super) struct Way {
     pub client: Client,
-    /// Where a program signs in.
+    /// Set if the cluster uses an exec plugin.
     pub apart: Option<Arc<Apart>>,
 }
 
 impl Way {
-    /// The outer failure is that of a runtime that ended in the meantime.
+    /// Sends a request. The outer error means that the exec runtime was shut down meanwhile.
     pub(super) async fn send(&self, request: Request<Body>) -> Result<kube::Result<Response<Body>>, JoinError> {
         let Some(apart) = &self.apart else { return Ok(self.client.send(request).await) };
         let client = self.client.clone();

@@ -1,5 +1,6 @@
-//! Whether a node that could take a pod has its images: by the pods that run there, and by what the node itself says. A node tells fifty images at most,
-//! so that what it does not tell is only missing where it tells fewer.
+//! Checks whether a candidate node has a pod's images, based on its running pods and its status.
+//!
+//! A node reports at most 50 images, so an unlisted image is only known to be missing if the list is shorter.
 
 use k8s_openapi::api::core::v1::{Node as Whole, PodSpec};
 use kube::{Api, api::ListParams};
@@ -8,14 +9,15 @@ use menagerie_model::kubernetes::{image::canonical, node::Node};
 use super::answer;
 use crate::{Cluster, pod::Pod, write::within};
 
-/// So many images a kubelet tells.
+/// The kubelet's limit on images in a node's status.
 const TOLD: usize = 50;
-/// Of more nodes than these one will have it, or it does not matter which.
+/// With more candidate nodes the check is skipped, since one is likely to have the image.
 const ASKED: usize = 5;
 
 impl Cluster {
-    /// The first image that has to come from its registry, and whether that is because the template says so; nothing where a node is known to have all of
-    /// them, or where it is not known.
+    /// Returns the first image that must be pulled, and whether the reason is `imagePullPolicy: Always`.
+    ///
+    /// Returns `None` if a node has all images, or if that is unknown.
     pub(super) async fn to_pull(&self, pod: &PodSpec, takers: &[&Node]) -> Option<(String, bool)> {
         let containers = || pod.containers.iter().chain(pod.init_containers.iter().flatten());
         let always = containers().find(|container| container.image_pull_policy.as_deref() == Some("Always"));
@@ -39,7 +41,7 @@ impl Cluster {
         missing.map(|image| (image, false))
     }
 
-    /// The names of a node's images, and whether these are all. The role gives `list` and not `get`.
+    /// Returns a node's image names, and whether the list is complete. Uses `list` because the role doesn't grant `get`.
     async fn images_on(&self, node: &str) -> Option<(Vec<String>, bool)> {
         let nodes: Api<Whole> = Api::all(self.client.clone());
         let one = ListParams::default().fields(&format!("metadata.name={node}"));
@@ -50,7 +52,7 @@ impl Cluster {
     }
 }
 
-/// A container that is ready has its image on the node.
+/// Returns whether a ready container uses the image, which proves that it is on the node.
 fn has_run(pod: &Pod, image: &str) -> bool {
     let is_ready = |name: &str| pod.status.container_statuses.iter().any(|status| status.name == name && status.ready);
     pod.spec.containers.iter().any(|container| container.image.as_deref() == Some(image) && is_ready(&container.name))

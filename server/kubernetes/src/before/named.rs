@@ -1,5 +1,6 @@
-//! The Secrets, ConfigMaps and claims that a pod template names: without one of them a new pod does not start. What is optional is left out, and of a
-//! Secret nothing is read but that it is there.
+//! Checks that the Secrets, ConfigMaps and claims referenced by a pod template exist, since a pod can't start without them.
+//!
+//! Optional references are ignored. Only the metadata of Secrets is read.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +18,7 @@ const GET_SECRETS: Permission = Permission::of("get", "", "secrets");
 const GET_CONFIG_MAPS: Permission = Permission::of("get", "", "configmaps");
 
 impl Cluster {
-    /// Those that are not there, as kind and name.
+    /// Returns the kind and name of each missing object.
     pub(super) async fn missing_of(&self, namespace: &str, pod: &PodSpec) -> Vec<String> {
         let (secrets, maps) = named(pod);
         let mut missing = self.absent::<Secret>(namespace, &GET_SECRETS, &secrets).await;
@@ -46,7 +47,7 @@ impl Cluster {
     }
 }
 
-/// The names of Secrets and of ConfigMaps without which no container starts.
+/// Returns the names of the required Secrets and ConfigMaps.
 fn named(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<String>) {
     let (mut secrets, mut maps) = (BTreeSet::new(), BTreeSet::new());
     let mut note = |into: bool, name: Option<&String>, optional: Option<bool>| {

@@ -1,4 +1,5 @@
-//! Where a pod can come back to: what its template, its volumes and the members beside it leave of the nodes, and which pods must be Ready before.
+//! Determines where a recreated pod can be scheduled, given its template, its volumes and the other members, and which pods must be Ready
+//! first.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +15,7 @@ use super::{GET_VOLUMES, Set, answer};
 use crate::{Cluster, write::within};
 
 impl Cluster {
-    /// From where the volumes of a pod can be reached.
+    /// Returns the node affinity of each of the pod's volumes.
     pub(super) async fn volumes_of(&self, set: &Set<'_>, pod: &str) -> Vec<NodeTerms> {
         let namespace = &set.leaving.observed.name.namespace;
         if !self.lacks(&[GET_VOLUMES], namespace).is_empty() {
@@ -34,7 +35,7 @@ impl Cluster {
 }
 
 impl Set<'_> {
-    /// What the pod asks of a node once it comes back.
+    /// Returns the scheduling requirements of the recreated pod.
     pub(super) fn asks(&self, pod: &str, volumes: Vec<NodeTerms>) -> PodAsks {
         let affinity = self.pod.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
         let required = affinity.and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
@@ -44,13 +45,14 @@ impl Set<'_> {
         PodAsks { within, volumes, taken: taken.unwrap_or_default(), ..self.leaving.asks.clone() }
     }
 
-    /// Without `Parallel` the controller makes no pod while a lower one is not Ready.
+    /// Returns the pod that would block this one's creation. Unless the policy is `Parallel`, the controller waits for all lower ordinals
+    /// to be Ready.
     pub(super) fn behind(&self, pod: &str) -> Option<String> {
         let in_parallel = self.whole.spec.as_ref()?.pod_management_policy.as_deref() == Some("Parallel");
         if in_parallel { None } else { unready_below(&self.leaving.observed.members, pod, self.leaving.pods) }
     }
 
-    /// The claims of its templates, and those that the template names.
+    /// Returns the pod's claims, from both the claim templates and the pod template.
     fn claims(&self, pod: &str) -> Vec<String> {
         let templates = self.whole.spec.iter().flat_map(|spec| spec.volume_claim_templates.iter().flatten());
         let own = templates.filter_map(|claim| Some(format!("{}-{pod}", claim.metadata.name.as_deref()?)));
@@ -60,7 +62,8 @@ impl Set<'_> {
     }
 }
 
-/// A wanted pod of a lower number that is not Ready. One that goes before is waited for before this one goes.
+/// Returns a desired pod with a lower ordinal that isn't Ready. Ignores pods that are replaced earlier, because the operation waits for
+/// those first.
 fn unready_below(members: &[ObservedMember], pod: &str, leaving: &[String]) -> Option<String> {
     let ordinal = members.iter().find(|member| member.pod == pod)?.ordinal;
     let is_ready = |member: &ObservedMember| member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating);
@@ -69,7 +72,7 @@ fn unready_below(members: &[ObservedMember], pod: &str, leaving: &[String]) -> O
     below.find(|member| !is_ready(member) && !goes_before(member)).map(|member| member.pod.clone())
 }
 
-/// Nodes on which, or in whose zone, another member runs.
+/// Returns the nodes that run another member or, with `by_zone`, share a zone with one.
 fn taken(nodes: &[Node], members: &[ObservedMember], pod: &str, zones: bool) -> BTreeSet<String> {
     let others = members.iter().filter(|member| member.pod != pod);
     let homes: BTreeSet<&str> = others.filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();

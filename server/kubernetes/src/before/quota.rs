@@ -1,4 +1,4 @@
-//! What the quotas of a namespace allow of what pods use.
+//! Reads a namespace's quotas on pod resources.
 
 use k8s_openapi::api::core::v1::ResourceQuota;
 use kube::{Api, api::ListParams};
@@ -18,7 +18,7 @@ impl Cluster {
     }
 }
 
-/// Of a quota for every pod: which pods one with a scope counts is not known here.
+/// Returns a quota's usage of pod resources. Skips scoped quotas, because it is unknown which pods they count.
 fn uses(quota: ResourceQuota) -> Vec<QuotaUse> {
     let spec = quota.spec.unwrap_or_default();
     if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
@@ -35,7 +35,7 @@ fn uses(quota: ResourceQuota) -> Vec<QuotaUse> {
         .collect()
 }
 
-/// What a pod takes. Claims and other objects are there already.
+/// Returns whether a new pod consumes the resource. Its claims and other objects already exist.
 fn is_of_pods(resource: &str) -> bool {
     let resource = resource.trim_start_matches("requests.").trim_start_matches("limits.");
     ["pods", "count/pods", "cpu", "memory", "ephemeral-storage"].contains(&resource)

@@ -29,7 +29,7 @@ impl Cluster {
         templates.iter().filter_map(expanded).collect()
     }
 
-    /// Returns those of the pods that were resized in place to other values than their template has.
+    /// Returns the pods that were resized in place and now differ from their template.
     pub async fn resized_pods(&self, namespace: &str, pods: &[String]) -> Vec<String> {
         let api: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let mut resized = Vec::new();
@@ -61,7 +61,7 @@ fn largest_expansion<'a>(template: &PersistentVolumeClaim, claims: impl Iterator
     (bytes > template_bytes).then_some(GuardFact::VolumeExpanded { claim, size, template })
 }
 
-/// Tells a resize from values that a LimitRange or a webhook sets, which the next pod gets too.
+/// Distinguishes a resize from values set by a LimitRange or a webhook, which the next pod also gets.
 fn was_resized(pod: &Pod) -> bool {
     pod.metadata.managed_fields.iter().flatten().any(|entry| entry.subresource.as_deref() == Some("resize"))
 }

@@ -1,4 +1,4 @@
-//! By which template a pod comes back, and how that differs from the one that it was made of. Kubernetes keeps both as ControllerRevisions.
+//! Compares the template of a running pod with the one it will be recreated from. Kubernetes stores both as ControllerRevisions.
 
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::Api;
@@ -12,13 +12,11 @@ use serde_json::Value;
 use super::{GET_REVISIONS, answer};
 use crate::{Cluster, differing::differing, write::within};
 
-/// More lines than these nobody reads.
 const LINES: usize = 60;
-/// Kinds of volumes that hold no data.
 const WITHOUT_DATA: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
 
 impl Cluster {
-    /// What a new pod has otherwise than this one; nothing where it comes back as it is, or where the controller has not looked at the template yet.
+    /// Returns how the recreated pod will differ. Returns `None` if it won't, or if the controller hasn't observed the template yet.
     pub(super) async fn change_of(
         &self,
         observed: &ObservedEnsemble,
@@ -31,7 +29,7 @@ impl Cluster {
         if *own == next {
             return None;
         }
-        // What this panel may not read is told as far as the objects in memory tell it.
+        // If the revisions can't be read, report what the cached objects show.
         let told = || {
             let images = facts.image.clone().zip(observed.image.clone()).filter(|(before, after)| before != after);
             let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) == Some(&next);
@@ -52,8 +50,9 @@ impl Cluster {
     }
 }
 
-/// As the StatefulSet's controller chooses it (`newVersionedStatefulSetPod`): below a partition, and while a rollout has not come to it, a pod comes back by
-/// the current revision; else by the newest.
+/// Returns the revision that the StatefulSet controller will use (see its `newVersionedStatefulSetPod`).
+///
+/// That is the current revision for a pod below the partition or not yet reached by a rollout, and otherwise the update revision.
 fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
     let (spec, status) = (set.spec.as_ref()?, set.status.as_ref()?);
     if set.metadata.generation.is_some_and(|wanted| status.observed_generation.is_none_or(|seen| seen < wanted)) {
@@ -69,7 +68,7 @@ fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
     if by_current { status.current_revision.clone() } else { status.update_revision.clone() }
 }
 
-/// Both templates line by line; nothing where no line differs. `image` is what the server of the present pod runs.
+/// Diffs two templates line by line, returning `None` if they are equal. `image` is the running pod's ZooKeeper image.
 fn difference(before: &Value, after: &Value, image: Option<&str>) -> Option<TemplateChange> {
     let lines: Vec<DiffLine> = differing(before, after, |name| format!("[{name}]")).into_iter().take(LINES).collect();
     if lines.is_empty() {
@@ -82,7 +81,7 @@ fn difference(before: &Value, after: &Value, image: Option<&str>) -> Option<Temp
     })
 }
 
-/// The image that the container with this one has afterwards, where it is another.
+/// Returns the new image of the container that runs `image`, if it changes.
 fn successor(before: &Value, after: &Value, image: &str) -> Option<String> {
     let containers = |template: &Value| template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default();
     let name = containers(before).into_iter().find(|container| container["image"] == image)?["name"].clone();
@@ -90,7 +89,7 @@ fn successor(before: &Value, after: &Value, image: &str) -> Option<String> {
     (next != image).then_some(next)
 }
 
-/// Where data can lie: what is mounted, but for what volumes without data bring.
+/// Returns the volumes and mounts that can hold data.
 fn data(template: &Value) -> Vec<Value> {
     let all = |value: &Value, key: &str| value[key].as_array().cloned().unwrap_or_default();
     let spec = &template["spec"];

@@ -1,5 +1,7 @@
-//! Whether a pod template is against the level of Pod Security that its namespace enforces: then Kubernetes refuses each new pod, whatever runs already.
-//! Of the standards only what is so in every version since they exist.
+//! Checks a pod template against the Pod Security level that its namespace enforces.
+//!
+//! A violation makes Kubernetes reject new pods, even while existing ones run. Only rules common to all versions of the standards are
+//! checked.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +11,7 @@ use serde_json::Value;
 const LEVEL: &str = "pod-security.kubernetes.io/enforce";
 const VERSION: &str = "pod-security.kubernetes.io/enforce-version";
 
-/// Capabilities that a container may add by the level `baseline`.
+/// Capabilities that a container may add at the `baseline` level.
 const MAY_ADD: [&str; 13] = [
     "AUDIT_WRITE",
     "CHOWN",
@@ -25,10 +27,11 @@ const MAY_ADD: [&str; 13] = [
     "SETUID",
     "SYS_CHROOT",
 ];
-/// Kinds of volumes by the level `restricted`.
+/// Volume kinds allowed at the `restricted` level.
 const VOLUMES: [&str; 8] = ["configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"];
 
-/// The level, and the fields that are against it; nothing where none is enforced, or one of an earlier version of the standards.
+/// Returns the enforced level and the fields that violate it. Returns `None` if no level is enforced, or if it is pinned to an earlier
+/// version.
 pub(super) fn against(labels: &BTreeMap<String, String>, pod: &PodSpec) -> Option<(String, Vec<String>)> {
     let level = labels.get(LEVEL)?;
     if labels.get(VERSION).is_some_and(|version| version != "latest") {
@@ -104,7 +107,7 @@ fn is_confined(profile: &SeccompProfile) -> bool {
     matches!(profile.type_.as_str(), "RuntimeDefault" | "Localhost")
 }
 
-/// By its one field beside the name.
+/// Checks the volume's kind, which is its only field besides `name`.
 fn may_mount(volume: &Volume) -> bool {
     let value = serde_json::to_value(volume).unwrap_or_default();
     let kinds =

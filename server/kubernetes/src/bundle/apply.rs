@@ -1,5 +1,4 @@
-//! Writes a bundle, each object by server-side apply and only where there is none or ours: what somebody else made under one of the names is
-//! never taken over. Doing it again changes nothing.
+//! Writes a bundle idempotently, using server-side apply. Never takes over an existing object that Menagerie didn't create.
 
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{
@@ -14,15 +13,15 @@ use super::{Asker, Names, Part, Site, makes_secret, opensaola, parts, secret, wr
 use crate::{Cluster, POLICY, WriteError, mark, prune::USERS, write::within};
 
 impl Cluster {
-    /// What already has one of the new ensemble's names, as kind and name, from memory: an object that would be taken over, or a volume whose
-    /// data would come back.
+    /// Returns the kind and name of a cached object that conflicts with the new ensemble: one that would be taken over, or a volume whose
+    /// old data would reappear.
     pub fn taken(&self, name: &EnsembleName) -> Option<String> {
         let claims = (0..u16::from(u8::MAX)).map(|ordinal| format!("data-{}-{ordinal}", name.name));
         let mut there = claims.filter(|claim| self.objects.claims.find(&name.namespace, claim).is_some());
         self.taken_but_for_volumes(name).or_else(|| there.next().map(|claim| format!("PersistentVolumeClaim {claim}")))
     }
 
-    /// The same where the volumes shall be taken over.
+    /// Like [`Cluster::name_conflict`], for an ensemble that adopts existing volumes.
     pub fn taken_but_for_volumes(&self, name: &EnsembleName) -> Option<String> {
         let (space, base) = (&name.namespace, &name.name);
         let services = [format!("{base}-headless"), format!("{base}-client")];
@@ -33,13 +32,12 @@ impl Cluster {
             .or_else(|| self.objects.budgets.find(space, base).map(|_| format!("PodDisruptionBudget {base}")))
     }
 
-    /// Every object that [`Cluster::apply_bundle`] would write, for review. Holds no secret.
+    /// Renders the objects that [`Cluster::apply_bundle`] would write, for review. Contains no secrets.
     pub fn render_bundle(&self, name: &EnsembleName, spec: &CreateSpec) -> Vec<Write> {
         writes(name, spec, &self.site(name))
     }
 
-    /// Writes the bundle, and answers the uid of the object that the ensemble is shown at; with `dry_run` the API server only says whether it would
-    /// accept it.
+    /// Writes the bundle and returns the UID of the object that identifies the ensemble. With `dry_run`, the API server only validates it.
     pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, dry_run: bool) -> Result<String, WriteError> {
         let mut parts = parts(name, spec, &self.site(name));
         parts.iter_mut().for_each(opensaola::seal);
@@ -57,7 +55,7 @@ impl Cluster {
         Ok(uid)
     }
 
-    /// Whether the Secret is there that this panel made with an ensemble of the name: then the volumes beside it are that ensemble's.
+    /// Returns whether Menagerie's Secret for an ensemble of this name exists, which shows that the volumes belong to that ensemble.
     pub async fn knows_volumes(&self, name: &EnsembleName) -> Result<bool, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = mark::super_secret(&name.name);
@@ -65,7 +63,7 @@ impl Cluster {
         Ok(found.is_some_and(|secret| mark::is_ours(&secret.metadata)))
     }
 
-    /// The super-user's password of an ensemble that this panel made.
+    /// Reads the super-user's password of an ensemble created by Menagerie.
     pub async fn read_super_secret(&self, namespace: &str, secret: &str) -> Result<SecretString, WriteError> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("Secret {secret}");
@@ -88,7 +86,7 @@ impl Cluster {
         Site { makes_namespace, asker, is_policy_refused, assigns_users: self.assigns_users(&name.namespace) }
     }
 
-    /// A namespace that is not there yet will be as the default one is.
+    /// Returns whether the namespace assigns user IDs to pods. One that doesn't exist yet is assumed to be like `default`.
     fn assigns_users(&self, namespace: &str) -> bool {
         let all = self.objects.namespaces.all();
         let find = |name: &str| all.iter().find(|one| one.metadata.name.as_deref() == Some(name));
@@ -96,7 +94,7 @@ impl Cluster {
         annotations.is_some_and(|annotations| annotations.contains_key(USERS))
     }
 
-    /// Answers its uid.
+    /// Applies an object and returns its UID.
     async fn apply(&self, part: &Part, dry_run: bool) -> Result<String, WriteError> {
         let api = self.api(part);
         if let Some(there) = within(part.object(), api.get_metadata_opt(&part.name)).await? {
@@ -109,7 +107,7 @@ impl Cluster {
         Ok(written.metadata.uid.unwrap_or_default())
     }
 
-    /// A namespace is shared: one that is there is left as it is, and permission to change it is not needed.
+    /// Creates the namespace if it is missing. Namespaces are shared, so an existing one is left unchanged and needs no patch permission.
     async fn make(&self, part: &Part, dry_run: bool) -> Result<(), WriteError> {
         match self.create(part, dry_run).await {
             Err(WriteError::Conflict { .. }) => Ok(()),
@@ -117,7 +115,7 @@ impl Cluster {
         }
     }
 
-    /// Made once: an ensemble that runs has the digest of the first password.
+    /// Creates the Secret if it is missing. It is never replaced, because running members have the digest of the first password.
     async fn make_secret(&self, names: &Names<'_>, dry_run: bool) -> Result<(), WriteError> {
         let part = names.part::<Secret>(&mark::super_secret(&names.ensemble.name), secret::body(&secret::draw()));
         let api = self.api(&part);
@@ -142,7 +140,7 @@ impl Cluster {
     }
 }
 
-/// A field that the schema does not know is an error: the API server would drop it without a word.
+/// Returns apply parameters with strict validation. Otherwise the API server silently drops unknown fields.
 pub(super) fn params(dry_run: bool) -> PatchParams {
     PatchParams { dry_run, field_validation: Some(ValidationDirective::Strict), ..PatchParams::apply(mark::MANAGER) }
 }

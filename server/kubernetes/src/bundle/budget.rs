@@ -1,4 +1,4 @@
-//! The disruption budget: drains of nodes take one member at a time.
+//! The PodDisruptionBudget, which lets node drains evict one member at a time.
 
 use serde_json::{Value, json};
 

@@ -1,12 +1,13 @@
-//! The scripts and the settings that all members share. `formed` is added once the ensemble serves: from then on a member with an empty
-//! volume joins, and never forms an ensemble anew.
+//! The scripts and settings shared by all members.
+//!
+//! `formed` is added once the ensemble serves. From then on, a member with an empty volume joins the others instead of bootstrapping a new
+//! ensemble.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
-/// The key that says that the ensemble has served.
+/// The key that marks the ensemble as having served.
 pub(super) const FORMED: &str = "formed";
-/// The key of the script by which members start.
 pub(super) const SCRIPT: &str = "start.sh";
 
 /// `Probes.java`, compiled for Java 8 and later: `javac --release 8 -g:none Probes.java`.
@@ -14,11 +15,11 @@ const PROBES: &[u8] = include_bytes!("Probes.class");
 
 const START: &str = include_str!("start.sh");
 
-/// How members of earlier ensembles ask whether a name is known. It says yes to every name, so that who joins waits for servers that never were.
+/// The DNS lookup in older start scripts. It accepts every name, so a joining member waits for servers that never existed.
 const CREDULOUS: &str = r#"resolves() { ! timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 | grep -qE 'not known|resolution|No address'; }
 "#;
 
-/// The lookup of release 0.1.0. It takes a DNS timeout for an existing name.
+/// The lookup of release 0.1.0. It treats a DNS timeout as an existing name.
 const TIMEOUT_AS_KNOWN: &str = r#"resolves() {
   local said
   said=$(timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 || true)
@@ -26,7 +27,7 @@ const TIMEOUT_AS_KNOWN: &str = r#"resolves() {
 }
 "#;
 
-/// An earlier script that asks as this one does; nothing where it does so already.
+/// Replaces a faulty lookup in an older script with the current one. Returns `None` if there is nothing to replace.
 pub(super) fn mended(script: &str) -> Option<String> {
     let (from, end) = ("resolves() {\n", "\n}\n");
     let asks = &START[START.find(from)?..];
@@ -34,7 +35,7 @@ pub(super) fn mended(script: &str) -> Option<String> {
     [CREDULOUS, TIMEOUT_AS_KNOWN].into_iter().find(|old| script.contains(old)).map(|old| script.replace(old, asks))
 }
 
-/// `has_served` where volumes are taken over: without data of their own members join those that have it.
+/// Builds the ConfigMap. Set `has_served` when adopting volumes, so that members without data join those that have it.
 pub(super) fn body(has_served: bool) -> Value {
     let mut body = json!({
         "data": {
@@ -42,7 +43,7 @@ pub(super) fn body(has_served: bool) -> Value {
             "zoo.cfg": include_str!("zoo.cfg"),
             "logback.xml": include_str!("logback.xml"),
             "log4j.properties": include_str!("log4j.properties"),
-            // Members do not read it. It is there for whoever wants to know what the compiled one does.
+            // Members don't read this. It documents the compiled class.
             "Probes.java": include_str!("Probes.java"),
         },
         "binaryData": {"Probes.class": STANDARD.encode(PROBES)},
@@ -68,7 +69,7 @@ mod tests {
 
     #[test]
     fn joiner_omits_servers_whose_lookup_times_out() {
-        // Replaces the lookup: it times out for zk-8, as with a silent DNS, and succeeds for the other names.
+        // Stubs the lookup: it times out for zk-8, as with unresponsive DNS, and succeeds for other names.
         let silent_dns = r#"timeout() { if [[ $4 == */zk-8.* ]]; then command timeout 0.1 sleep 10; fi; }"#;
         let (functions, _) = START.split_once("mkdir -p").unwrap();
         let script = format!("HOSTNAME=zk-6 SET_NAME=zk NAMESPACE=test\n{functions}\ndata=/nonexistent\n{silent_dns}\njoining_list");

@@ -1,5 +1,7 @@
-//! The note that an ensemble has served. From then on a member with an empty volume joins the others, and never founds another ensemble with members
-//! that have lost theirs. Members read it in the ConfigMap; on the StatefulSet it is in this panel's memory.
+//! Marks an ensemble as having served.
+//!
+//! From then on, a member with an empty volume joins the others, and never forms a new ensemble with members that also lost their data.
+//! Members read the marker from the ConfigMap, and Menagerie from the cached StatefulSet.
 
 use k8s_openapi::{
     api::{apps::v1::StatefulSet, core::v1::ConfigMap},
@@ -16,8 +18,9 @@ use super::config_map;
 use crate::{Cluster, WriteError, mark, write::within};
 
 impl Cluster {
-    /// Notes that the ensemble has served whose StatefulSet has this uid. What somebody else made under one of the names is left alone. Doing it again
-    /// changes nothing. Whoever joins from then on starts by today's script.
+    /// Sets the marker on the ensemble whose StatefulSet has this UID, and upgrades the start script for members that join later.
+    ///
+    /// Idempotent. Objects that Menagerie didn't create are left unchanged.
     pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
         let (set, map) = (name.name.clone(), format!("{}-start", name.name));
         self.own::<StatefulSet>(name, &set, uid).await?;
@@ -29,19 +32,19 @@ impl Cluster {
             noted["data"][config_map::SCRIPT] = mended.into();
         }
         self.note::<ConfigMap>(name, &map, &seen, noted).await?;
-        // Last, so that the one never says what the other does not.
+        // Last, so that the StatefulSet is never marked while the ConfigMap isn't.
         let seen = self.own::<StatefulSet>(name, &set, uid).await?;
         self.note::<StatefulSet>(name, &set, &seen, json!({"metadata": {"annotations": {mark::FORMED: "yes"}}})).await
     }
 
-    /// The object as it is now, if this panel made it and it has that uid.
+    /// Reads an object's metadata. Fails unless Menagerie created it and it has this UID.
     async fn own<K: Resource<DynamicType = ()>>(&self, name: &EnsembleName, object: &str, uid: &str) -> Result<ObjectMeta, WriteError> {
         let title = format!("{} {object}", K::kind(&()));
         let found = within(title.clone(), self.objects_of::<K>(name).get_metadata_opt(object)).await?;
         meant(title, found.map(|found| found.metadata), Some(uid))
     }
 
-    /// Written only to the very object that was seen: another one of the name has another version.
+    /// Patches an object. The patch includes the UID, so it fails if the object was recreated.
     async fn note<K: Resource<DynamicType = ()>>(
         &self,
         name: &EnsembleName,

@@ -1,5 +1,7 @@
-//! The `Middleware` of a new ensemble that OpenSaola shall make. Its package's templates paste what stands below `necessary` into YAML as it is, so
-//! only what was checked for that stands there; what stands below `parameters` is data. Nothing is left to a default that is known to be bad.
+//! The `Middleware` for a new ensemble managed by OpenSaola.
+//!
+//! The package's templates paste values under `necessary` into YAML unescaped, so only validated values go there. Values under `parameters`
+//! are plain data. Defaults that are known to be bad are always overridden.
 
 use menagerie_model::action::create::platform::{BASELINE, cpu_limit, plain_amount, repository};
 use secrecy::ExposeSecret;
@@ -8,16 +10,17 @@ use serde_json::{Value, json};
 use super::{Names, Part, pravega::GRACE_S, secret};
 use crate::custom::{Custom, Middleware};
 
-/// Where the super-user's password stands: in clear, because the platform knows no other way.
+/// The location of the super-user's password. It is plain text, because OpenSaola supports nothing else.
 const PASSWORD: &str = "/spec/parameters/sasl/password";
-/// The name that operator baselines give to pravega's `ZookeeperCluster`. Without an operator baseline the platform makes a diagnosis of its own
-/// while pods start, and never takes it back.
+/// The name of pravega's `ZookeeperCluster` in operator baselines.
+///
+/// Without an operator baseline, OpenSaola records its own diagnosis while pods start, and never clears it.
 const GVK: &str = "v1beta1";
 
 pub(super) fn part(names: &Names<'_>) -> Part {
     let mut part = names.part::<Custom<Middleware>>(&names.ensemble.name, names.with_pods(body(names)));
     if let (Some(package), Some(labels)) = (&names.spec.package, part.value.pointer_mut("/metadata/labels")) {
-        // Without them no later step of the platform finds the package.
+        // OpenSaola's later steps find the package through these labels.
         labels["middleware.cn/component"] = json!("ZooKeeper");
         labels["middleware.cn/packagename"] = json!(package.name);
         labels["middleware.cn/packageversion"] = json!(package.version);
@@ -26,7 +29,7 @@ pub(super) fn part(names: &Names<'_>) -> Part {
     Part { once: true, ..part }
 }
 
-/// Puts a password that nobody has seen in its place.
+/// Replaces the placeholder with a generated password.
 pub(super) fn seal(part: &mut Part) {
     if let Some(password) = part.value.pointer_mut(PASSWORD) {
         *password = json!(secret::draw().expose_secret());
@@ -50,7 +53,7 @@ fn body(names: &Names<'_>) -> Value {
             }},
         },
         "parameters": {
-            // The package's own default is known to everybody.
+            // The package's default password is public.
             "sasl": {"user": "super", "password": secret::SHOWN},
             "persistence": {"reclaimPolicy": spec.volumes.policy()},
             // Read by ZooKeeper's own start script (zkEnv.sh), in MiB.

@@ -1,19 +1,21 @@
-//! The network policy: clients reach every member, members reach each other, and the AdminServer answers members and Menagerie alone. Members do not
-//! sign in to each other, so whoever reached their ports could join them. Port-forwards and Kubernetes' probes pass in any case.
+//! The NetworkPolicy: the client port is open to all, the quorum ports to members, and the AdminServer to members and Menagerie.
+//!
+//! Members don't authenticate each other, so anything that reached the quorum ports could join. Port-forwards and kubelet probes are never
+//! blocked.
 
 use serde_json::{Value, json};
 
 use super::Names;
 
-/// From where Menagerie asks members.
+/// The origin of Menagerie's connections to members.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Asker {
-    /// From a pod of this namespace.
+    /// A pod in this namespace.
     Namespace(String),
-    /// From outside of the cluster, through the API server wherever there is no other way.
+    /// Outside the cluster, using a port-forward if there is no direct route.
     #[default]
     Forward,
-    /// From outside, by the pods' addresses only: nothing tells such a request from any other.
+    /// Outside the cluster, by pod address only. Such traffic can't be distinguished from any other.
     Anywhere,
 }
 
@@ -41,7 +43,7 @@ mod tests {
 
     use super::{super::tests::spec, *};
 
-    /// Whether a pod with these labels, in a namespace, reaches a port of a member by the rules of Kubernetes.
+    /// Evaluates the policy as Kubernetes would, for a connection from a pod with these labels.
     fn reaches(policy: &Value, (namespace, labels): (&str, &Value), port: u16) -> bool {
         let picks = |selector: &Value, labels: &Value| {
             selector["matchLabels"].as_object().unwrap().iter().all(|(key, value)| labels.get(key) == Some(value))

@@ -1,5 +1,6 @@
-//! The `ZookeeperCluster` of a new ensemble that pravega's operator shall run. Its volumes are kept when it is deleted unless somebody wished
-//! otherwise. What is not written here the operator fills in, and writes back into the object.
+//! The `ZookeeperCluster` for a new ensemble managed by the pravega operator.
+//!
+//! Volumes are retained on deletion unless the user chose otherwise. The operator writes defaults for omitted fields back into the object.
 
 use menagerie_model::{
     action::create::{CreateSpec, Volumes},
@@ -9,8 +10,8 @@ use serde_json::{Value, json};
 
 use super::Names;
 
-/// The image's stop hook waits for clients for 30 s, and only then gives up the vote of a member that is removed: with the operator's own 30 s the
-/// member is killed before that.
+/// The image's stop hook waits 30 s for clients before a removed member gives up its vote. With the operator's default grace period of 30
+/// s, the member would be killed first.
 pub(super) const GRACE_S: u32 = 90;
 
 /// Without these, the others keep a restarted member's old address for 30 s while its elections back off to a minute.
@@ -33,7 +34,7 @@ pub(super) fn body(names: &Names<'_>) -> Value {
     body
 }
 
-/// Where the data lies: on a volume for each member, or in its pod, with as much room as was asked for.
+/// Configures a volume per member, or an `emptyDir`, of the requested size.
 fn data(body: &mut Value, spec: &CreateSpec) {
     if spec.volumes == Volumes::Ephemeral {
         body["storageType"] = json!("ephemeral");

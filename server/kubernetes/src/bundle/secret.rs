@@ -1,4 +1,5 @@
-//! The super-user, with whom this panel changes the list of voters. The password is drawn once and shown to nobody; pods get its digest only.
+//! The Secret of the super-user, which Menagerie uses to change the voters. The password is generated once and never shown; pods only get
+//! its digest.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use rand::{Rng, distr::Alphanumeric};
@@ -6,11 +7,9 @@ use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 use sha1::{Digest, Sha1};
 
-/// The key of the password.
 pub(crate) const PASSWORD: &str = "password";
-/// The key of the digest.
 pub(super) const DIGEST: &str = "digest";
-/// 190 bits: what the digest, which is not salted, gives away is of no use.
+/// 190 bits of entropy, so that the unsalted digest can't be brute-forced.
 const LENGTH: usize = 32;
 
 pub(super) fn draw() -> SecretString {
@@ -21,14 +20,14 @@ pub(super) fn body(password: &SecretString) -> Value {
     json!({"type": "Opaque", "stringData": {PASSWORD: password.expose_secret(), DIGEST: digest(password.expose_secret())}})
 }
 
-/// What stands for a password on the review page, before there is one.
+/// Shown on the review page, before the password is generated.
 pub(super) const SHOWN: &str = "(drawn when it is made, kept if it is there)";
 
 pub(super) fn shown() -> Value {
     json!({"type": "Opaque", "stringData": {PASSWORD: SHOWN, DIGEST: "(super:BASE64(SHA-1))"}})
 }
 
-/// `DigestAuthenticationProvider.generateDigest`: SHA-1 over `user:password`, in base64, behind the user.
+/// Computes `user:base64(sha1(user:password))`, like `DigestAuthenticationProvider.generateDigest`.
 fn digest(password: &str) -> String {
     format!("super:{}", STANDARD.encode(Sha1::digest(format!("super:{password}"))))
 }
@@ -39,7 +38,7 @@ mod tests {
 
     #[test]
     fn the_digest_is_the_one_that_zookeeper_makes() {
-        // The administrator's guide of ZooKeeper gives this pair for `super:test`.
+        // The example for `super:test` in the ZooKeeper Administrator's Guide.
         assert_eq!(digest("test"), "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
     }
 

@@ -1,4 +1,4 @@
-//! The Services: a headless one by which members find each other, and one for clients.
+//! The Services: a headless one for peer discovery, and one for clients.
 
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ pub(super) fn headless(names: &Names) -> Value {
     }})
 }
 
-/// Leads to members that serve, for readiness means serving here.
+/// Builds the client Service. It only routes to serving members, because that is what the readiness probe checks.
 pub(super) fn client(names: &Names) -> Value {
     json!({"spec": {
         "selector": names.selector(),

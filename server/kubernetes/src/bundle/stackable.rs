@@ -1,5 +1,7 @@
-//! The `ZookeeperCluster` of a new ensemble that Stackable's operator shall run: one role group, and its own defaults said aloud, TLS among them.
-//! Limits stand beside requests, because its default limit of CPU may be less than what is asked for.
+//! The `ZookeeperCluster` for a new ensemble managed by the Stackable operator.
+//!
+//! It has one role group and states the operator's defaults explicitly, including TLS. Limits are set as well as requests, because the
+//! default CPU limit may be below the request.
 
 use menagerie_model::action::create::{
     platform::{cpu_limit, plain_amount},
@@ -16,7 +18,7 @@ pub(super) fn body(names: &Names<'_>) -> Value {
         data["storageClass"] = json!(class);
     }
     json!({"spec": {
-        // It makes the image of the version, whatever an offer calls it.
+        // The operator derives the image from the version, so the configured image is ignored.
         "image": {"productVersion": spec.version},
         "clusterConfig": {"tls": {"serverSecretClass": "tls", "quorumSecretClass": "tls"}},
         "servers": {

@@ -1,4 +1,6 @@
-//! The members. Pods start in parallel, because none of them is ready before a majority runs; readiness means serving, being alive does not.
+//! The members' StatefulSet.
+//!
+//! Pods start in parallel, because none is ready until a majority runs. The readiness probe requires serving; the liveness probe doesn't.
 
 use serde_json::{Value, json};
 
@@ -16,9 +18,9 @@ pub(super) fn body(names: &Names, assigns_users: bool) -> Value {
         "serviceName": names.headless(),
         "replicas": spec.members,
         "podManagementPolicy": "Parallel",
-        // A member that leaves keeps its volume in either case: a change of size takes no data away.
+        // Scaling down never deletes data, whatever the deletion policy.
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.policy(), "whenScaled": "Retain"},
-        // Kubernetes goes by ordinal, whoever leads: a new template waits for this panel, which restarts followers first and the leader last.
+        // A rolling update goes by ordinal and ignores the leader. With `OnDelete`, Menagerie restarts followers first and the leader last.
         "updateStrategy": {"type": "OnDelete"},
         "selector": {"matchLabels": names.selector()},
         "template": {
@@ -37,7 +39,7 @@ pub(super) fn body(names: &Names, assigns_users: bool) -> Value {
     }})
 }
 
-/// Only the volume is written, which belongs to whichever group Kubernetes is told or OpenShift chooses.
+/// Builds the pod's security context. Only the volume is written to, and it belongs to the `fsGroup` set here or assigned by OpenShift.
 fn security(assigns_users: bool) -> Value {
     if assigns_users {
         return json!({"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}});
@@ -74,7 +76,7 @@ fn container(names: &Names) -> Value {
             {"name": "alive", "containerPort": 8081},
             {"name": "serving", "containerPort": 8082},
         ],
-        // Reading a large tree takes a while, and only then does the server answer: an hour, which costs nothing.
+        // The server only responds after loading its tree, which can be slow. Allowing an hour costs nothing.
         "startupProbe": probe("alive", 2, 1800),
         "readinessProbe": probe("serving", 4, 2),
         "livenessProbe": probe("alive", 10, 6),
@@ -87,12 +89,13 @@ fn container(names: &Names) -> Value {
     })
 }
 
-/// The server's own process opens a port while it is so (`Probes.java`): Kubernetes starts nothing for it, and only connects.
+/// Builds a TCP probe. The server process keeps the port open while the condition holds (`Probes.java`), so Kubernetes doesn't have to
+/// start a process.
 fn probe(port: &str, period_s: u32, failures: u32) -> Value {
     json!({"tcpSocket": {"port": port}, "periodSeconds": period_s, "failureThreshold": failures, "timeoutSeconds": 5})
 }
 
-/// On different nodes, and these in different zones, where there are as many: a wish, so that a small cluster can run an ensemble, too.
+/// Spreads members across nodes and zones. This is only a preference, so that small clusters can run an ensemble too.
 fn apart(names: &Names) -> Value {
     let away = |weight: u8, topology: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": topology, "labelSelector": {"matchLabels": names.selector()}}});
     let wishes = [away(100, "kubernetes.io/hostname"), away(50, "topology.kubernetes.io/zone")];

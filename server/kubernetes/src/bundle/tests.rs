@@ -1,4 +1,4 @@
-//! The bundle as Kubernetes' own types read it, and as a person reviews it.
+//! Tests the bundle as parsed by the Kubernetes types, and as shown for review.
 
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use menagerie_model::action::create::Volumes;

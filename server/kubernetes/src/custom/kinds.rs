@@ -1,4 +1,4 @@
-//! The kinds by name: group, version, kind and plural.
+//! The group, version, kind and plural of each custom resource.
 
 /// A kind of object that an operator defines.
 pub trait CustomKind: Send + Sync + 'static {
@@ -10,20 +10,20 @@ pub trait CustomKind: Send + Sync + 'static {
 
 /// pravega's `ZookeeperCluster`, and that of HarmonyCloud's fork.
 pub struct Pravega;
-/// Stackable's `ZookeeperCluster`: the same kind and plural in another group, so that it is always asked for by its full name.
+/// Stackable's `ZookeeperCluster`. Only its group differs from pravega's name, so always use the fully qualified name.
 pub struct Stackable;
 /// OpenSaola's `Middleware`.
 pub struct Middleware;
 
-/// OpenSaola's `MiddlewarePackage`, of the whole cluster.
+/// OpenSaola's cluster-scoped `MiddlewarePackage`.
 pub struct MiddlewarePackage;
-/// OpenSaola's `MiddlewareBaseline`, of the whole cluster: what the enabled package makes ensembles of.
+/// OpenSaola's cluster-scoped `MiddlewareBaseline`: the enabled package's template for ensembles.
 pub struct MiddlewareBaseline;
 /// OpenSaola's `MiddlewareOperator`: an operator that the platform runs.
 pub struct MiddlewareOperator;
-/// OpenSaola's `MiddlewareOperatorBaseline`, of the whole cluster: what the enabled package makes operators of.
+/// OpenSaola's cluster-scoped `MiddlewareOperatorBaseline`: the enabled package's template for operators.
 pub struct MiddlewareOperatorBaseline;
-/// OpenSaola's `MiddlewareAction`: what it was asked to do, once.
+/// OpenSaola's `MiddlewareAction`: a one-off request.
 pub struct MiddlewareAction;
 
 impl CustomKind for Pravega {

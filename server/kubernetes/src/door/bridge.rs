@@ -1,4 +1,4 @@
-//! A listener on loopback whose connections lead to one member, through the port-forward or by TLS. It ends, with all its connections, when dropped.
+//! A loopback listener that proxies to one member, through a port-forward or over TLS. Dropping it closes all its connections.
 
 mod tls;
 
@@ -18,9 +18,9 @@ use tracing::debug;
 pub use self::tls::Tls;
 use super::{Cluster, Place};
 
-/// One session holds one connection, and a second one while it moves.
+/// A session uses one connection, and a second while it reconnects.
 const CONNECTIONS: usize = 4;
-/// What comes through says who Menagerie is: while the session is there, no other program of this machine gets in.
+/// TLS connections authenticate as Menagerie. Allowing only one keeps other local processes out while the session is connected.
 const SIGNED_IN: usize = 1;
 
 pub(super) struct Bridge {
@@ -56,7 +56,7 @@ async fn serve(listener: TcpListener, cluster: Arc<Cluster>, place: Place, tls: 
     }
 }
 
-/// A client whose member cannot be reached sees its connection close, as it would without the bridge.
+/// Proxies one connection. If the member is unreachable, the client sees the connection close, as it would without the bridge.
 async fn carry(mut client: TcpStream, cluster: Arc<Cluster>, place: Place, tls: Option<Tls>) {
     match (cluster.open(&place).await, tls) {
         (Ok(member), Some(tls)) => tls.carry(&mut client, member).await,

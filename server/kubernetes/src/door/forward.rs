@@ -1,5 +1,6 @@
-//! A stream through the API server's port-forward. That the port refused is told late and beside the stream: it is brought back here as
-//! the error that a direct connection would have had.
+//! A stream through the API server's port-forward.
+//!
+//! A refused connection is reported late and on a separate channel. This module converts it to the error of a direct connection.
 
 use std::{
     io,
@@ -20,10 +21,9 @@ use super::{DoorError, Place};
 
 /// Opening takes 12 to 55 ms on a quiet machine (measured).
 const LIMIT: Duration = Duration::from_secs(3);
-/// Time to hear that the port refused, where the answer decides which way is remembered.
+/// How long to wait for a refusal when the result decides which transport is cached.
 pub(super) const SECOND_THOUGHTS: Duration = Duration::from_millis(300);
 
-/// The pod's side of a port-forward.
 pub(super) struct Forward {
     stream: DuplexStream,
     refusal: BoxFuture<'static, Option<String>>,
@@ -37,7 +37,7 @@ pub(super) async fn open(client: Client, place: &Place, second_thoughts: Duratio
     let mut forwarder = opened.map_err(|_| DoorError::Silent)?.map_err(|error| no_way(&error.to_string()))?;
     let stream = forwarder.take_stream(place.port).ok_or_else(|| no_way("the port-forward has no stream"))?;
     let refusal = forwarder.take_error(place.port).ok_or_else(|| no_way("the port-forward has no error channel"))?;
-    // The forwarder's task goes on by itself until the stream is dropped.
+    // The forwarder's task keeps running until the stream is dropped.
     let mut forward = Forward { stream, refusal: refusal.boxed(), ended: false };
     match timeout(second_thoughts, &mut forward.refusal).await {
         Ok(Some(refusal)) => Err(told(&refusal)),
@@ -46,7 +46,7 @@ pub(super) async fn open(client: Client, place: &Place, second_thoughts: Duratio
     }
 }
 
-/// The kubelet's sentence ends with what the connection inside the pod met.
+/// Classifies the kubelet's message, which ends with the error of the connection inside the pod.
 fn told(refusal: &str) -> DoorError {
     if is_refused(refusal) { DoorError::Refused } else { DoorError::NoWay(refusal.trim().to_owned()) }
 }
@@ -65,7 +65,7 @@ impl AsyncRead for Forward {
             }
             self.ended = true;
         }
-        // An end without a refusal is the pod's own.
+        // EOF without an error means that the pod closed the connection.
         match self.refusal.as_mut().poll(cx) {
             Poll::Ready(Some(refusal)) => {
                 self.refusal = std::future::ready(None).boxed();

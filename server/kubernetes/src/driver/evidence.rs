@@ -1,4 +1,4 @@
-//! Why something is taken for an ensemble, and the chain of objects from the one that a person declares down to the StatefulSets.
+//! The evidence that a workload is an ensemble, and the ownership chain from the user's resource down to the StatefulSets.
 
 use k8s_openapi::{
     api::apps::v1::StatefulSet,
@@ -15,7 +15,7 @@ use menagerie_model::{
 use super::{Gathered, GatheredSet, doubt, driver, recognise, stateful_set};
 use crate::owners::controller;
 
-/// An operator's object for ZooKeeper is evidence enough; without one, the score of the StatefulSet.
+/// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet is scored.
 pub(super) fn all(gathered: &Gathered) -> Vec<Evidence> {
     if gathered.owners.is_empty() {
         let set = gathered.sets.first().map(|set| &*set.stateful_set);
@@ -28,12 +28,12 @@ pub(super) fn all(gathered: &Gathered) -> Vec<Evidence> {
     gathered.owners.iter().map(fact).collect()
 }
 
-/// What left a doubt, with what its pod answered.
+/// Prepends the successful probe to a candidate's evidence.
 pub(super) fn told(found: Vec<Evidence>) -> Vec<Evidence> {
     std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(found).collect()
 }
 
-/// The layers, top first. An owner that nobody watches is named above what it owns.
+/// Returns the ownership chain, topmost first. An owner of an unwatched kind appears by name only, above the object that it owns.
 pub(super) fn chain(gathered: &Gathered) -> Vec<Layer> {
     let above = gathered.owners.first().and_then(|top| owner(&top.metadata));
     let mut layers: Vec<Layer> = above.map(|owner| Layer::named(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
@@ -45,12 +45,13 @@ pub(super) fn chain(gathered: &Gathered) -> Vec<Layer> {
     layers
 }
 
-/// Who would make an object anew, or write it back: its controller, else whoever owns it. Strimzi's references say `controller: false`.
+/// Returns the owner that would recreate or revert an object: its controller, or else its first owner. Strimzi's references have
+/// `controller: false`.
 fn owner(meta: &ObjectMeta) -> Option<&OwnerReference> {
     controller(meta).or_else(|| meta.owner_references.iter().flatten().next())
 }
 
-/// The owner of a StatefulSet that no driver reads.
+/// Returns the StatefulSet's owner if no driver supports it.
 pub(super) fn unknown_owner<'a>(gathered: &Gathered, set: &'a GatheredSet) -> Option<&'a OwnerReference> {
     let owner = owner(&set.stateful_set.metadata)?;
     let known = gathered.owners.iter().any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
@@ -69,7 +70,7 @@ fn of_set(set: &StatefulSet) -> Option<Layer> {
     })
 }
 
-/// A layer with what every object has.
+/// Builds a layer from the metadata that all objects have.
 pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
     Layer {
         known: true,
@@ -78,7 +79,8 @@ pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
     }
 }
 
-/// Conditions as they stand in a status. HarmonyCloud's fork keeps upstream's under another key and a list of pods under this one.
+/// Parses the conditions of a status. HarmonyCloud's fork moves upstream's conditions to `k8sConditions`, and lists pods under
+/// `conditions`.
 pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
     let lists = ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
     let text = |condition: &serde_json::Value, key: &str| Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty());

@@ -1,10 +1,11 @@
-//! What is meant to stay: the members of an ensemble that was stopped, and the volumes of one that is deleted.
+//! Retention: the members of a stopped ensemble, and the volumes of a deleted one.
 
 use menagerie_model::ensemble::stopped::Stopped;
 
 use super::{Gathered, driver, facts};
 
-/// Where an operator runs the ensemble its object decides: a StatefulSet of its that wants nobody is an accident unless that was declared.
+/// Returns the stopped state. Under an operator, the custom resource decides: a StatefulSet scaled to zero is an accident unless the
+/// resource declares it.
 pub(super) fn stopped(gathered: &Gathered, of_sets: Option<Stopped>) -> Option<Stopped> {
     let Some(owner) = gathered.owners.first() else { return of_sets };
     let declared = driver(owner).size(owner).declared.filter(|members| *members > 0);
@@ -13,7 +14,7 @@ pub(super) fn stopped(gathered: &Gathered, of_sets: Option<Stopped>) -> Option<S
     driver(owner).is_stopped(owner).then_some(Stopped { members, noted: declared.is_some(), since: None, by: None })
 }
 
-/// The topmost of its operators' objects that takes the volumes with it.
+/// Returns the topmost custom resource whose deletion also deletes the volumes.
 pub(super) fn volumes_go_by(gathered: &Gathered) -> Option<String> {
     gathered.owners.iter().find(|owner| driver(owner).takes_volumes(owner)).map(facts::title)
 }

@@ -1,5 +1,6 @@
-//! What an object declares, beside what the object beneath it has: a `Middleware` over its `ZookeeperCluster`, and that over its StatefulSet.
-//! Only what is handed on as it is can be compared; what somebody adds beneath is nobody's concern.
+//! Detects drift between a `Middleware` and its `ZookeeperCluster`, and between that and its StatefulSet.
+//!
+//! Only fields that are passed down unchanged can be compared. Additions to the child are ignored.
 
 use menagerie_model::{
     action::{
@@ -16,21 +17,21 @@ use super::{
 };
 use crate::write::{kept_of_pods, made_of_pods};
 
-/// Fields of the pods that OpenSaola's templates hand on as they are. Its package has an anti-affinity of its own.
+/// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the package sets its own.
 const HANDED_ON: [PodKey; 6] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, PodKey::NodeSelector, PodKey::Labels, PodKey::Annotations];
 
-/// Fields of the pods that a `ZookeeperCluster` declares and its StatefulSet's template does not have.
+/// Returns the pod fields that a `ZookeeperCluster` declares and its StatefulSet's template doesn't match.
 pub(super) fn unheeded_pods(owner: &OwnerObject, gathered: &Gathered) -> Vec<PodKey> {
     let Some(spec) = gathered.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else { return Vec::new() };
     let object = object(PodHome::Pravega, owner);
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
     let (declared, has) = (kept_of_pods(&object, &owner.body.spec), made_of_pods(&object, &template));
-    // Its operator hands these on whole, so what was taken out has to be gone.
+    // The operator replaces these fields entirely, so removed entries must be gone too.
     let is_left = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !follows(*key, &has, &declared);
     PodKey::ALL.into_iter().filter(|key| !follows(*key, &declared, &has) || is_left(key)).collect()
 }
 
-/// Fields that a `Middleware` declares and the `ZookeeperCluster` beneath has otherwise.
+/// Returns the fields in which a `ZookeeperCluster` differs from its `Middleware`.
 pub(super) fn edited(above: &OwnerObject, beneath: &OwnerObject) -> Vec<EditedField> {
     let (declared, has) = (&above.body.spec, &beneath.body.spec);
     [size(declared, has), tag(declared, has)].into_iter().flatten().chain(settings(declared, has)).chain(pods(above, beneath)).collect()
@@ -43,14 +44,14 @@ fn size(declared: &Value, has: &Value) -> Option<EditedField> {
     Some(field("replicas", members, beneath))
 }
 
-/// Which tag a version has is the package's choice, but it begins with the version.
+/// Compares the image tag with the version. The package chooses the tag, but it always starts with the version.
 fn tag(declared: &Value, has: &Value) -> Option<EditedField> {
     let version = text(declared, &["necessary", "version"])?;
     let tag = text(has, &["image", "tag"]).filter(|tag| !is_tag_of(tag, version))?;
     Some(field("image.tag", version, tag))
 }
 
-/// A setting that the schema beneath does not know is dropped, and says nothing.
+/// Compares the settings. A missing one isn't drift, because the child's schema drops unknown settings.
 fn settings(declared: &Value, has: &Value) -> Vec<EditedField> {
     let all = at(declared, &["parameters", "config"]).and_then(Value::as_object).into_iter().flatten();
     let differs = |(key, declared): (&String, &Value)| {
@@ -64,7 +65,7 @@ fn settings(declared: &Value, has: &Value) -> Vec<EditedField> {
 fn pods(above: &OwnerObject, beneath: &OwnerObject) -> Vec<EditedField> {
     let declared = kept_of_pods(&object(PodHome::OpenSaola, above), &above.body.spec);
     let has = kept_of_pods(&object(PodHome::Pravega, beneath), &beneath.body.spec);
-    // Resources among the parameters go over the necessary ones.
+    // Resources under `parameters` override those under `necessary`.
     let has_own = at(&above.body.spec, &["parameters", "pod", "resources"]).is_some();
     let is_known = |key: &PodKey| !(has_own && matches!(key, PodKey::Cpu | PodKey::Memory));
     let told = |values: &PodValues, key| values.get(&key).map(|value| value.replace('\n', " ")).unwrap_or_else(|| "–".to_owned());
@@ -80,7 +81,7 @@ fn object(home: PodHome, owner: &OwnerObject) -> PodObject {
     PodObject { home, name: owner.metadata.name.clone().unwrap_or_default(), group: String::new() }
 }
 
-/// A number or a text; nothing else is compared.
+/// Formats a number or string. Other types aren't compared.
 fn plain(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
 }

@@ -1,5 +1,5 @@
-//! Members whose pods no StatefulSet made: those of Deployments, of Strimzi's and KubeBlocks' sets, and pods that a person made. They are shown with who
-//! makes them, and never changed from here.
+//! Members that don't belong to a StatefulSet: pods of Deployments, of Strimzi's and KubeBlocks' pod sets, and bare pods. Menagerie shows
+//! them with their controller and never changes them.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -24,29 +24,29 @@ use crate::{
     reflect::{picks, selector_of_service},
 };
 
-/// The label by which a Deployment tells its ReplicaSets apart.
+/// The label that distinguishes a Deployment's ReplicaSets.
 const TEMPLATE_HASH: &str = "pod-template-hash";
-/// What ends by itself is no server.
+/// Controllers whose pods run to completion, and so aren't servers.
 const ENDS: [&str; 2] = ["Job", "CronJob"];
 
-/// Pods of one maker, with what belongs to them.
+/// The pods of one controller, with their claims and Services.
 pub struct Loose {
-    /// The maker's name; a pod that a person made has its own.
+    /// The controller's name, or the pod's for a bare pod.
     pub name: String,
     pub pods: Vec<Arc<Pod>>,
     pub claims: Vec<Arc<PersistentVolumeClaim>>,
     /// Services that select any of the pods, each with how many pods it selects.
     pub services: Vec<(Arc<Service>, usize)>,
-    /// Whether one of them answered as a ZooKeeper server when it was asked, because the objects alone leave a doubt.
+    /// Whether the objects were inconclusive and a probe confirmed that one of the pods runs ZooKeeper.
     pub says_so: bool,
 }
 
-/// Whether a pod that no StatefulSet made runs ZooKeeper.
+/// Returns whether the pod runs ZooKeeper outside a StatefulSet.
 pub fn is_loose(pod: &Pod) -> bool {
     stays(pod) && recognise_pod(&pod.metadata, &containers(pod)).is_some()
 }
 
-/// Whether its objects leave that open.
+/// Returns whether the pod might run ZooKeeper outside a StatefulSet, so that a probe has to decide.
 pub fn is_doubt(pod: &Pod) -> bool {
     stays(pod) && doubt_pod(&pod.metadata, &containers(pod)).is_some()
 }
@@ -56,18 +56,18 @@ fn stays(pod: &Pod) -> bool {
     !ends && !pod.is_of_stateful_set()
 }
 
-/// Where a server would listen for clients.
+/// Returns the port on which a candidate would accept clients.
 pub fn client_port(pod: &Pod) -> u16 {
     let all = containers(pod);
     stateful_set::client_port(doubt_pod(&pod.metadata, &all).and_then(|(_, container)| container))
 }
 
-/// Of who makes the pod, or its own.
+/// Returns the UID of the pod's controller, or of the pod if it has none.
 pub fn makers_uid(pod: &Pod) -> Option<&str> {
     pod.maker().map(|maker| maker.uid.as_str()).or(pod.metadata.uid.as_deref())
 }
 
-/// The name of the object that makes the pod. Of a Deployment's pods that is not the ReplicaSet, which every new template replaces.
+/// Returns the name of the pod's workload. For a Deployment this isn't the ReplicaSet, which changes with every template.
 pub fn makers_name(pod: &Pod) -> Option<String> {
     let Some(maker) = pod.maker() else { return pod.metadata.name.clone() };
     let hash = pod.metadata.labels.as_ref().and_then(|labels| labels.get(TEMPLATE_HASH));
@@ -79,7 +79,7 @@ fn containers(pod: &Pod) -> Vec<Container> {
     pod.spec.containers.iter().filter_map(|container| container.server.as_deref().cloned()).collect()
 }
 
-/// The ensemble that the pods are, or the part of one.
+/// Builds the ensemble, or part of an ensemble, that the pods form.
 pub fn observe(cluster: &str, loose: &Loose, shown_as: &str, seen_at: Timestamp) -> Option<ObservedEnsemble> {
     let first = loose.pods.first()?;
     let all = containers(first);
@@ -89,7 +89,7 @@ pub fn observe(cluster: &str, loose: &Loose, shown_as: &str, seen_at: Timestamp)
     let services: Vec<Arc<Service>> = loose.services.iter().map(|(service, _)| service.clone()).collect();
     Some(ObservedEnsemble {
         name: EnsembleName::new(cluster, first.metadata.namespace.clone()?, shown_as),
-        // A ReplicaSet's would change with every template.
+        // A ReplicaSet's UID would change with every template.
         uid: first.maker().filter(|maker| maker.name == loose.name).map_or_else(|| loose.name.clone(), |maker| maker.uid.clone()),
         resource_version: String::new(),
         created_at: super::created_at(&first.metadata),
@@ -141,7 +141,7 @@ fn maker(loose: &Loose, pod: &Pod) -> Layer {
     }
 }
 
-/// In the order of their names. Their ids are known once a member tells the configuration; until then they are counted.
+/// Returns the members, sorted by name. IDs are sequential until a member reports the real configuration.
 fn members(loose: &Loose, container: Option<&Container>) -> Vec<ObservedMember> {
     let sorted: BTreeMap<&str, &Arc<Pod>> = loose.pods.iter().filter_map(|pod| Some((pod.metadata.name.as_deref()?, pod))).collect();
     let member = |(ordinal, (name, pod)): (u16, (&str, &Arc<Pod>))| ObservedMember {
@@ -158,7 +158,7 @@ fn members(loose: &Loose, container: Option<&Container>) -> Vec<ObservedMember> 
     (0..).zip(sorted).map(member).collect()
 }
 
-/// Services that lead to this pod and to no other.
+/// Returns the Services that select only this pod.
 fn own_services(loose: &Loose, pod: &Pod) -> Vec<String> {
     let selects = |service| selector_of_service(service).is_some_and(|selector| picks(selector, pod.metadata.labels.as_ref()));
     let own = loose.services.iter().filter(|(service, pods)| *pods == 1 && selects(service));

@@ -1,5 +1,7 @@
-//! OpenSaola's `Middleware` (v1.2.0). `state` says how the last change was taken in, never how ZooKeeper is: `Available` stands while all pods
-//! are down, and `phase` stays at its last value for ever. Its conditions and the generation that it has seen are worth reading.
+//! Driver for OpenSaola's `Middleware` (v1.2.0).
+//!
+//! `state` reports how the last change was processed, not ZooKeeper's health: it stays `Available` while all pods are down, and `phase`
+//! keeps its last value forever. The conditions and `observedGeneration` are the useful fields.
 
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
@@ -13,10 +15,10 @@ use super::{
     layers,
 };
 
-/// What the package's form allows, in its odd numbers.
+/// The largest odd size that the package's form allows.
 const MOST: u16 = 9;
 
-/// Where the number stands, unless `parameters.replicas` overrides it.
+/// The path of the member count, unless `parameters.replicas` overrides it.
 const SIZE: [&str; 5] = ["spec", "necessary", "resource", "zookeeper", "replicas"];
 const OVERRIDE: [&str; 3] = ["spec", "parameters", "replicas"];
 
@@ -83,7 +85,7 @@ impl Driver for OpenSaola {
         if yes(&owner.body.spec, &["parameters", "triggerRollingRestart"]) {
             found.push(OwnerTrouble::RestartsAtEveryChange { object: object.clone() });
         }
-        // Until its newest change has gone down the two differ in the ordinary course of things.
+        // Parent and child are expected to differ until the latest change has propagated.
         if found.is_empty() && self.caught_up(owner) {
             found.extend(edited_below(owner, gathered));
         }
@@ -102,8 +104,10 @@ fn path(owner: &OwnerObject) -> &'static [&'static str] {
     if at(&owner.body.spec, &OVERRIDE[1..]).is_some() { &OVERRIDE } else { &SIZE }
 }
 
-/// The annotation is taken off once the update is done. Where its package is unknown or disabled it stays, the platform says that it is updating for
-/// ever, and every later change is ignored.
+/// Detects a stuck package update.
+///
+/// OpenSaola removes the annotation when the update is done. If the package is unknown or disabled, the annotation stays, OpenSaola reports
+/// `Updating` forever, and it ignores every later change.
 fn stuck_update(owner: &OwnerObject, layer: &Layer, object: String) -> Option<OwnerTrouble> {
     let version = owner.metadata.annotations.as_ref()?.get("middleware.cn/update")?.clone();
     condition(layer, "Updating")?;

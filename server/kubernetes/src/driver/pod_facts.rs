@@ -1,4 +1,5 @@
-//! What Kubernetes says of a member's pod, with the one reason that tells most about why it does not run. Says nothing of serving.
+//! The Kubernetes status of a member's pod, with the most informative reason why it isn't running. This says nothing about whether the
+//! member is serving.
 
 use k8s_openapi::{
     api::core::v1::{ContainerState, ContainerStateTerminated},
@@ -14,14 +15,14 @@ use menagerie_model::{
 
 use crate::pod::{ContainerStatus, Pod, PodStatus};
 
-/// Events that name what keeps a container from being made.
+/// Reasons of events that explain why a container can't be created.
 const MOUNT_EVENTS: [&str; 4] = ["FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedMapVolume"];
-/// Waiting that is on its way, and no reason yet.
+/// Waiting reasons that are part of a normal start.
 const ON_ITS_WAY: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
 type Reason = (String, Option<String>);
 
-/// The facts of a pod; `container` is the one that runs the server.
+/// Summarises a pod's status. `container` names the ZooKeeper container.
 pub fn facts(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFacts {
     let status = &pod.status;
     let containers = &status.container_statuses;
@@ -47,14 +48,15 @@ pub fn facts(pod: &Pod, container: Option<&str>, events: &[KubeEvent]) -> PodFac
     }
 }
 
-/// Stackable's restarter evicts a pod at the earliest of these times, about once a day.
+/// Returns the earliest expiry annotation. Stackable's restarter evicts the pod then, about once a day.
 fn replaced_at(pod: &Pod) -> Option<Timestamp> {
     let ends = pod.metadata.annotations.iter().flatten().filter(|(key, _)| key.starts_with("restarter.stackable.tech/expires-at."));
     let times = ends.filter_map(|(_, at)| serde_json::from_value::<Time>(at.as_str().into()).ok());
     times.map(|at| Timestamp::from_ms(at.0.as_millisecond())).min()
 }
 
-/// From the nearest cause to the vaguest: what a container waits for, why nobody schedules it, what keeps its volume away, how it ended.
+/// Picks the most specific cause: a waiting container, scheduling, a failed container, mounting, the pod's reason, then the last
+/// termination.
 fn reason(pod: &Pod, status: &PodStatus, events: &[KubeEvent]) -> Option<Reason> {
     let all = || status.init_container_statuses.iter().chain(&status.container_statuses);
     all()
@@ -69,7 +71,7 @@ fn reason(pod: &Pod, status: &PodStatus, events: &[KubeEvent]) -> Option<Reason>
 fn waiting(container: &ContainerStatus) -> Option<Reason> {
     let waiting = container.state.as_ref()?.waiting.as_ref()?;
     let reason = waiting.reason.clone().filter(|reason| !ON_ITS_WAY.contains(&reason.as_str()))?;
-    // "back-off 20s restarting failed container" says less than how the container ended.
+    // The last termination is more useful than "back-off 20s restarting failed container".
     let message = last_end(container).map(|end| ended(end).1.unwrap_or_default()).or_else(|| waiting.message.clone());
     Some((reason, message))
 }
@@ -102,7 +104,7 @@ fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
     Some(Timestamp::from_ms(at.0.as_millisecond()))
 }
 
-/// `OOMKilled`, or `Error` with its exit code and what the container left as its last words.
+/// Returns the reason, such as `OOMKilled` or `Error`, with the exit code and the termination message.
 fn ended(end: &ContainerStateTerminated) -> Reason {
     let reason = end.reason.clone().filter(|reason| !reason.is_empty()).unwrap_or_else(|| "Error".into());
     let code = format!("exit code {}", end.exit_code);

@@ -1,5 +1,7 @@
-//! pravega's `ZookeeperCluster` (operator v0.2.15) and that of HarmonyCloud's fork. Its status lags by up to 30 s and lists pods that do not run
-//! as ready, so only what nothing else tells is taken from it: versions, the operator's record in ZooKeeper, and its own errors.
+//! Driver for pravega's `ZookeeperCluster` (operator v0.2.15) and HarmonyCloud's fork.
+//!
+//! The status lags by up to 30 s and can list stopped pods as ready. It is therefore used only for facts with no other source: versions,
+//! the operator's metadata znode, and the operator's errors.
 
 mod unheeded;
 
@@ -16,11 +18,11 @@ use super::{
 };
 use crate::custom::DEFAULT_PASSWORD;
 
-/// Below three an operator-run ensemble does not come back by itself (pravega#575: 3 to 2 breaks the ensemble).
+/// Below three members, an operator-managed ensemble doesn't recover by itself (pravega#575: scaling from 3 to 2 breaks it).
 pub(super) const LEAST: u16 = 3;
 pub(super) const MOST: u16 = 7;
 
-/// Has the operator delete the volumes before the object goes.
+/// The finalizer that makes the operator delete the volumes before the resource is removed.
 const CLEAN_UP: &str = "cleanUpZookeeperPVC";
 
 pub(super) struct Pravega;
@@ -29,7 +31,7 @@ impl Driver for Pravega {
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let (spec, status) = (&owner.body.spec, &owner.body.status);
         let conditions = conditions(status);
-        // The fork has a phase of its own; upstream's conditions say less than this figure, which may be half a minute old.
+        // Only the fork has a phase. Upstream, the ready count is more informative than the conditions, though it may be 30 s old.
         let says = text(status, &["phase"]).map(str::to_owned).or_else(|| {
             let (ready, all) = (count(status, &["readyReplicas"])?, count(status, &["replicas"])?);
             Some(format!("{ready} of {all} ready"))
@@ -59,14 +61,14 @@ impl Driver for Pravega {
         text(&owner.body.spec, &["persistence", "reclaimPolicy"]) == Some("Delete")
     }
 
-    /// Set while the volumes are to be deleted, and for members without any; ignored once they are to stay.
+    /// The operator adds its finalizer for `reclaimPolicy: Delete` and for ephemeral storage, and ignores it once volumes are retained.
     fn idle_finalizer(&self, owner: &OwnerObject) -> Option<String> {
         let mut all = owner.metadata.finalizers.iter().flatten();
         let clean_up = all.find(|finalizer| *finalizer == CLEAN_UP)?;
         (!is_ephemeral(&owner.body.spec) && !self.takes_volumes(owner)).then(|| clean_up.clone())
     }
 
-    /// Its status keeps the tag that ran until an upgrade has ended.
+    /// `currentVersion` keeps the old tag until the upgrade has finished.
     fn image_before(&self, owner: &OwnerObject) -> Option<String> {
         let (repository, tag) = (text(&owner.body.spec, &["image", "repository"])?, text(&owner.body.status, &["currentVersion"])?);
         text(&owner.body.status, &["targetVersion"]).filter(|target| *target != tag)?;
@@ -80,7 +82,7 @@ impl Driver for Pravega {
         if let Some(finalizer) = finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(gathered)) {
             found.push(OwnerTrouble::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
         }
-        // What the operator reports, or waits for itself, is why it does not follow; without any of that it is not there.
+        // A reported problem or a missing metadata znode explains an unapplied spec. Without either, the operator isn't running.
         let explained = !found.is_empty() || !yes(status, &["metaRootCreated"]);
         match (layer.replicas, wanted(gathered)) {
             (Some(_), None) => found.push(OwnerTrouble::NoStatefulSet { object: object.clone() }),
@@ -99,7 +101,8 @@ impl Driver for Pravega {
         }
         let all_ready = layer.replicas.is_some() && count(status, &["readyReplicas"]) == layer.replicas;
         if !yes(status, &["metaRootCreated"]) {
-            // With all members ready and still neither record nor version, an earlier ensemble's record is in the way.
+            // If all members are ready but the status has neither the metadata znode nor a version, an earlier ensemble's znode is blocking
+            // the operator.
             let stuck = all_ready && !holds(&layer, "PodsReady") && text(status, &["currentVersion"]).is_none();
             found.push(if stuck {
                 OwnerTrouble::RecordInTheWay { object: object.clone() }
@@ -124,7 +127,8 @@ impl Driver for Pravega {
     }
 }
 
-/// After ten minutes without progress the operator says `UpgradeFailed`, and acts on nothing any more; `Upgrading` stays true then.
+/// Reads the `Error` and `Upgrading` conditions. After ten minutes without progress, the operator reports `UpgradeFailed` and stops
+/// reconciling, while `Upgrading` stays true.
 fn upgrade(owner: &OwnerObject, layer: &Layer) -> Vec<OwnerTrouble> {
     let object = title(owner);
     if let Some(error) = condition(layer, "Error").filter(|error| error.status == "True") {
@@ -136,7 +140,7 @@ fn upgrade(owner: &OwnerObject, layer: &Layer) -> Vec<OwnerTrouble> {
     if holds(layer, "Upgrading") { vec![OwnerTrouble::Upgrading { object, to }] } else { Vec::new() }
 }
 
-/// The data lies in the pods. The operator does not mind how the word is written, and its own definition writes `Ephemeral`.
+/// Returns whether the data lives in the pods. The operator ignores case, and its own CRD spells the value `Ephemeral`.
 fn is_ephemeral(spec: &Value) -> bool {
     text(spec, &["storageType"]).is_some_and(|kind| kind.eq_ignore_ascii_case("ephemeral"))
 }

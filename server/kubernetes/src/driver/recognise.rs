@@ -1,6 +1,8 @@
-//! Is this StatefulSet ZooKeeper? Evidence is gathered and kept, so that a person can see why. Two strong pieces are needed, a medium one
-//! counts half, and the label `menagerie.dev/zookeeper` decides alone. Programs that merely talk to ZooKeeper give none of it. Where half of it is found its
-//! pod is asked, which is done elsewhere.
+//! Decides whether a workload runs ZooKeeper, and keeps the evidence to show to users.
+//!
+//! Two strong signals are required, and a medium one counts half. The label `menagerie.dev/zookeeper` overrides the score. Applications
+//! that only connect to ZooKeeper show none of the signals. A workload with half the required score is a candidate, whose pod is probed
+//! elsewhere.
 
 use k8s_openapi::{
     api::{
@@ -16,10 +18,10 @@ use crate::mark::IS_ZOOKEEPER;
 type Labels = std::collections::BTreeMap<String, String>;
 
 const ENOUGH: u8 = 4;
-/// From here on it is worth a question.
+/// The lowest score that is worth a probe.
 const DOUBT: u8 = 2;
 
-/// Labels by which charts and operators name ZooKeeper.
+/// Labels that charts and operators use for ZooKeeper.
 const LABELS: [(&str, &[&str]); 5] = [
     ("app.kubernetes.io/name", &["zookeeper", "zk"]),
     ("app.kubernetes.io/component", &["zookeeper", "zk"]),
@@ -27,9 +29,9 @@ const LABELS: [(&str, &[&str]); 5] = [
     ("component", &["zookeeper", "zk"]),
     ("kind", &["ZookeeperMember"]),
 ];
-/// Images and containers that carry the word in their name and are something else.
+/// Words that mark an image or container as something other than a server, even with ZooKeeper in its name.
 const NOT_THE_SERVER: [&str; 8] = ["exporter", "operator", "navigator", "browser", "ui", "proxy", "backup", "client"];
-/// Read by the servers' start scripts. `KAFKA_ZOOKEEPER_CONNECT` and its like are a client's.
+/// Environment variables that server start scripts read. Client variables such as `KAFKA_ZOOKEEPER_CONNECT` don't belong here.
 const VARIABLES: [&str; 7] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
@@ -41,31 +43,33 @@ const VARIABLES: [&str; 7] = [
 ];
 const COMMANDS: [&str; 5] = ["zkServer.sh", "start-zookeeper", "zookeeperStart.sh", "zookeeper_run.sh", "pulsar zookeeper"];
 const CLIENT_PORT: i32 = 2181;
-/// The one that Stackable uses under TLS.
+/// Stackable's client port with TLS.
 const SECURE_PORT: i32 = 2282;
 
 /// The container that runs the server.
 pub type Container = KubeContainer;
 
-/// Evidence, and the container with most of it.
+/// The evidence, and the container with the highest score.
 pub type Found<'a> = (Vec<Evidence>, Option<&'a Container>);
 
-/// The evidence with the server's container, or `None` where it does not suffice.
+/// Returns the evidence and the ZooKeeper container, or `None` if the evidence is insufficient.
 pub fn recognise(set: &StatefulSet) -> Option<Found<'_>> {
     decided(&set.metadata, of_set(set))
 }
 
-/// The same of a pod that no StatefulSet made.
+/// Like `recognise`, for a pod that doesn't belong to a StatefulSet.
 pub fn recognise_pod<'a>(pod: &ObjectMeta, containers: &'a [Container]) -> Option<Found<'a>> {
     decided(pod, found(pod, None, containers))
 }
 
-/// What speaks for it without sufficing; `None` also where a person has decided, and where only a label does: programs around ZooKeeper have that, too.
+/// Returns the evidence if it suggests ZooKeeper but is insufficient.
+///
+/// Returns `None` if a user has set the override label, or if the only evidence is a label, which tools for ZooKeeper carry too.
 pub fn doubt(set: &StatefulSet) -> Option<Found<'_>> {
     in_doubt(&set.metadata, of_set(set))
 }
 
-/// The same of a pod that no StatefulSet made.
+/// Like `candidate_evidence`, for a pod that doesn't belong to a StatefulSet.
 pub fn doubt_pod<'a>(pod: &ObjectMeta, containers: &'a [Container]) -> Option<Found<'a>> {
     in_doubt(pod, found(pod, None, containers))
 }
@@ -76,7 +80,7 @@ fn in_doubt<'a>(meta: &ObjectMeta, (evidence, container): Found<'a>) -> Option<F
     (is_in_doubt && may_serve).then_some((evidence, container))
 }
 
-/// Whether a person said that it is none.
+/// Returns whether a user has labelled the StatefulSet as not ZooKeeper.
 pub fn is_refused(set: &StatefulSet) -> bool {
     opt_in(&set.metadata) == Some("false")
 }
@@ -125,7 +129,7 @@ fn of_container(container: &Container) -> Vec<Evidence> {
     [image, ports, variable, command, name].into_iter().flatten().collect()
 }
 
-/// By the last segment of the image's path, without tag and digest. A program with ports of its own and none of ZooKeeper's is something else.
+/// Matches the last segment of the image's path, without tag or digest. A container that declares only non-ZooKeeper ports never matches.
 fn of_image(image: &str, listens_elsewhere: bool) -> Option<Evidence> {
     let last = image.split('@').next().unwrap_or_default().rsplit('/').next().unwrap_or_default();
     let name = last.split(':').next().unwrap_or_default();
@@ -155,7 +159,7 @@ fn listens_elsewhere(container: &Container) -> bool {
     declares_some && ![CLIENT_PORT, SECURE_PORT, 2888, 3888].into_iter().any(|number| has(container, number))
 }
 
-/// Peers' ports together with the clients' one are what no client ever has; the clients' one alone is half as much.
+/// Scores the ports. Peer ports plus a client port are strong evidence, since no client has them. A client port alone is medium.
 fn of_ports(container: &Container) -> Option<Evidence> {
     let serves = has(container, CLIENT_PORT) || has(container, SECURE_PORT);
     let has_peers = has(container, 2888) && has(container, 3888);
@@ -168,7 +172,7 @@ fn label<'a>(labels: impl Iterator<Item = &'a Labels>) -> Option<Evidence> {
     Some(strong(format!("label {key}={value}")))
 }
 
-/// An operator's resource for ZooKeeper above it.
+/// Returns evidence if the controller is an operator's ZooKeeper resource.
 fn owner(meta: &ObjectMeta) -> Option<Evidence> {
     let mut owners = meta.owner_references.iter().flatten();
     let owner = owners.find(|owner| owner.controller == Some(true) && owner.kind.to_ascii_lowercase().contains("zookeeper"))?;

@@ -1,4 +1,4 @@
-//! By what the members of an ensemble have served, as far as its objects tell.
+//! Reads an ensemble's last known good configuration from its objects.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::plan::served::Served;
@@ -6,7 +6,7 @@ use menagerie_model::plan::served::Served;
 use super::{Gathered, driver};
 use crate::mark;
 
-/// `top` is of the object that a person declares. Several StatefulSets have no newest template in common.
+/// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is no single newest revision.
 pub(super) fn of(gathered: &Gathered, top: &ObjectMeta) -> Served {
     let newest = match gathered.sets.as_slice() {
         [only] => only.stateful_set.status.as_ref().and_then(|status| status.update_revision.clone()),

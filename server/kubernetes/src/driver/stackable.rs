@@ -1,5 +1,7 @@
-//! Stackable's `ZookeeperCluster` by its documented schema (26.7). Its operator is not to be had here: nothing below was run against it. One
-//! ensemble may have several StatefulSets, one for each role group.
+//! Driver for Stackable's `ZookeeperCluster`, based on its documented schema (26.7). It hasn't been run against the real operator, which
+//! isn't available here.
+//!
+//! An ensemble has one StatefulSet per role group.
 
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
@@ -19,14 +21,14 @@ impl Driver for Stackable {
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let conditions = conditions(&owner.body.status);
         let layer = Layer { conditions, replicas: declared(owner), ..layer(owner.kind, &owner.api_version, &owner.metadata) };
-        // The reasons why nothing is done come before whether it is available.
+        // Conditions that explain an inactive operator take precedence over availability.
         let kinds = ["Stopped", "ReconciliationPaused", "Available"];
         let says = kinds.iter().find(|kind| super::facts::holds(&layer, kind)).map(|kind| (*kind).to_owned());
         let not_available = condition(&layer, "Available").map(|_| "not Available".to_owned());
         Layer { says: says.or(not_available), ..layer }
     }
 
-    /// One role group can be scaled; with several it would have to be said which.
+    /// Only an ensemble with a single role group can be scaled. With several, the user would have to choose one.
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
         let mut groups = groups(owner);
         let only = groups.next().filter(|_| groups.next().is_none());
@@ -46,7 +48,7 @@ impl Driver for Stackable {
         super::facts::holds(&self.layer(owner), "Available")
     }
 
-    /// Its volumes are claims of a StatefulSet, which stay.
+    /// The volumes are StatefulSet claims, which are retained.
     fn takes_volumes(&self, _: &OwnerObject) -> bool {
         false
     }
@@ -86,7 +88,7 @@ fn groups(owner: &OwnerObject) -> impl Iterator<Item = (&String, &Value)> {
     at(&owner.body.spec, &["servers", "roleGroups"]).and_then(Value::as_object).into_iter().flatten()
 }
 
-/// The sum over the role groups; `None` where an autoscaler has one of them.
+/// Sums the replicas of all role groups. Returns `None` if one of them is left to an autoscaler.
 fn declared(owner: &OwnerObject) -> Option<u16> {
     groups(owner).map(|(_, group)| count(group, &["replicas"])).try_fold(0_u16, |sum, replicas| Some(sum.saturating_add(replicas?)))
 }

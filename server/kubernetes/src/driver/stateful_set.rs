@@ -1,5 +1,6 @@
-//! A plain StatefulSet as an ensemble: members by ordinal, volumes by the claims' names, ports and endpoint by what the objects say.
-//! Reads objects only: what members say of themselves is folded in elsewhere.
+//! Reads a StatefulSet as an ensemble: members by ordinal, volumes by claim name, and ports and endpoint from the specs.
+//!
+//! Uses only Kubernetes objects. The members' own reports are merged in elsewhere.
 
 mod asks;
 mod beside;
@@ -39,18 +40,18 @@ use super::{Container, Gathered, GatheredSet, doubt, recognise};
 
 const CLIENT_NAMES: [&str; 6] = ["client", "clients", "tcp-client", "zk-client", "zk", "zookeeper"];
 const SECURE_NAMES: [&str; 6] = ["secure-client", "client-secure", "client-tls", "tls-client", "client-ssl", "zk-secure"];
-/// Ports that charts and operators take for clients with TLS.
+/// TLS client ports that charts and operators commonly use.
 const SECURE_PORTS: [u16; 4] = [2281, 2282, 2182, 3181];
-/// Parts of the names of ports that take no clients, but may speak TLS.
+/// Substrings of the names of ports that may use TLS but don't accept clients.
 const OTHER_PORT_WORDS: [&str; 10] = ["quorum", "elect", "leader", "follower", "peer", "server", "admin", "metric", "prom", "jmx"];
 const ADMIN_NAMES: [&str; 4] = ["admin", "adminserver", "tcp-admin", "admin-server"];
 const DEFAULT_CLIENT_PORT: u16 = 2181;
-/// Within so many seconds a member that was restarted is in the quorum again, where its image is present (measured: 3 to 9 s).
+/// The time that a restarted member needs to rejoin the quorum if its image is already pulled (measured: 3 to 9 s).
 const JOINS_S: i32 = 10;
 /// `admin.serverPort` unless configured otherwise (ZooKeeper 3.5 and later).
 const DEFAULT_ADMIN_PORT: u16 = 8080;
 
-/// What the StatefulSets of an ensemble say together.
+/// The combined state of an ensemble's StatefulSets.
 pub(super) struct Together {
     pub layout: Layout,
     pub replicas: u16,
@@ -70,13 +71,13 @@ pub(super) struct Together {
     pub spare_volumes: Vec<SpareVolume>,
     pub volumes_go_by: Option<String>,
     pub volumes_go_with_members: Option<String>,
-    /// Where it wants no members.
+    /// Set if scaled to zero.
     pub stopped: Option<Stopped>,
     pub super_secret: Option<String>,
     pub events: Vec<KubeEvent>,
 }
 
-/// One reading of all of them. `None` where one has no specification, which Kubernetes never answers.
+/// Combines all StatefulSets of the ensemble. Returns `None` if one has no spec, which the API server never returns.
 pub(super) fn together(gathered: &Gathered) -> Option<Together> {
     let runs = gathered.owners.last().map_or(DriverKind::StatefulSet, |owner| owner.driver);
     let mut sets = gathered.sets.iter().map(|set| one(set, runs));
@@ -84,7 +85,7 @@ pub(super) fn together(gathered: &Gathered) -> Option<Together> {
     sets.try_fold(first?, |all, set| Some(joined(all, set?)))
 }
 
-/// An operator's object whose StatefulSet is not there.
+/// Returns the summary for a custom resource that has no StatefulSet.
 fn none() -> Together {
     Together {
         layout: Layout::Other,
@@ -111,7 +112,8 @@ fn none() -> Together {
     }
 }
 
-/// Members are told apart by their ids, which role groups must not share; ports and strategy are the operator's, and so the same.
+/// Merges two role groups. Members are identified by ID, which groups must not share. The operator gives all groups the same ports and
+/// update strategy.
 fn joined(mut all: Together, set: Together) -> Together {
     let taken: Vec<MyId> = all.members.iter().map(|member| member.myid).collect();
     all.members.extend(set.members.into_iter().filter(|member| !taken.contains(&member.myid)));
@@ -164,18 +166,18 @@ fn one(gathered: &GatheredSet, runs: DriverKind) -> Option<Together> {
     })
 }
 
-/// The container that runs the server: the one with the evidence, else, below an operator's object, the first.
+/// Returns the container with evidence of ZooKeeper. Falls back to the first one, for a StatefulSet recognised only by its custom resource.
 fn server(set: &StatefulSet) -> Option<&Container> {
     let containers = set.spec.as_ref()?.template.spec.as_ref().map(|pod| &pod.containers)?;
     recognise(set).or_else(|| doubt(set)).and_then(|(_, container)| container).or(containers.first())
 }
 
-/// The image of the server's container in the template.
+/// Returns the image of the ZooKeeper container in the template.
 pub(super) fn image(set: &StatefulSet) -> Option<String> {
     server(set).and_then(|container| container.image.clone())
 }
 
-/// Kubernetes' own default is one.
+/// Returns `spec.replicas`, which Kubernetes defaults to one.
 pub(super) fn replicas(spec: &StatefulSetSpec) -> u16 {
     spec.replicas.map_or(1, |n| count(Some(n)))
 }
@@ -184,13 +186,15 @@ fn count(number: Option<i32>) -> u16 {
     number.and_then(|n| u16::try_from(n).ok()).unwrap_or_default()
 }
 
-/// `persistentVolumeClaimRetentionPolicy`, by `whenDeleted` or `whenScaled`; without one, claims stay.
+/// Checks `whenDeleted` or `whenScaled` of `persistentVolumeClaimRetentionPolicy`. Without a policy, claims are retained.
 fn takes_volumes(spec: &StatefulSetSpec, when: fn(&Retention) -> Option<&str>) -> bool {
     spec.persistent_volume_claim_retention_policy.as_ref().and_then(when) == Some("Delete")
 }
 
-/// Under way: the controller has not seen the newest generation, or pods of two revisions are wanted. With `OnDelete` it replaces nothing by
-/// itself, and never calls the newest revision its current one, not even when every pod has it.
+/// Returns whether the controller hasn't observed the latest generation, or the current and update revisions differ.
+///
+/// Revisions are ignored with `OnDelete`: the controller then replaces no pods and never advances `currentRevision`, even when every pod is
+/// updated.
 fn rolling_out(set: &StatefulSet) -> bool {
     let none = StatefulSetStatus::default();
     let status = set.status.as_ref().unwrap_or(&none);
@@ -199,7 +203,7 @@ fn rolling_out(set: &StatefulSet) -> bool {
     unseen(set) || differs && !on_delete(set)
 }
 
-/// Pods that were made by an older template.
+/// Counts the pods created from an older template.
 fn outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
     let Some(newest) = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) else { return 0 };
     let is_older = |member: &&ObservedMember| {
@@ -213,7 +217,8 @@ fn strategy(set: &StatefulSet) -> &str {
     strategy.and_then(|strategy| strategy.type_.as_deref()).unwrap_or("RollingUpdate")
 }
 
-/// What keeps Kubernetes from replacing all pods, or from doing so one by one. (`maxUnavailable` counts only where its feature gate is on.)
+/// Returns the setting that stops Kubernetes from replacing all pods one at a time. `maxUnavailable` takes effect only if its feature gate
+/// is on.
 fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutHold> {
     if on_delete(set) {
         return Some(RolloutHold::OnDelete);
@@ -229,14 +234,15 @@ fn rollout_hold(set: &StatefulSet, container: Option<&Container>) -> Option<Roll
     partition.or(at_once.map(|at_once| RolloutHold::Several { at_once })).or(unwaited(set, container))
 }
 
-/// Without a readiness probe a pod is Ready as soon as it runs, and Kubernetes takes the next one within the second, unless it was told to wait.
+/// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as soon as it runs, so Kubernetes replaces
+/// the next one within a second unless `minReadySeconds` is set.
 fn unwaited(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutHold> {
     let spec = set.spec.as_ref()?;
     let waits = container?.readiness_probe.is_some() || spec.min_ready_seconds.is_some_and(|seconds| seconds >= JOINS_S);
     (!waits && replicas(spec) > 1).then_some(RolloutHold::NotAwaited)
 }
 
-/// Stackable's restarter leaves a StatefulSet alone that does not ask for it.
+/// Reads the grace period and whether Stackable's restarter is enabled. The restarter ignores StatefulSets that don't opt in.
 fn membership(set: &StatefulSet) -> Membership {
     let restarts = set.metadata.labels.as_ref().and_then(|labels| labels.get("restarter.stackable.tech/enabled"));
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
@@ -250,7 +256,6 @@ fn on_delete(set: &StatefulSet) -> bool {
     strategy(set) == "OnDelete"
 }
 
-/// Whether the controller has not looked at the newest generation yet.
 pub(super) fn unseen(set: &StatefulSet) -> bool {
     let seen = set.status.as_ref().and_then(|status| status.observed_generation);
     set.metadata.generation.is_some_and(|wanted| seen.is_none_or(|seen| seen < wanted))
@@ -269,21 +274,22 @@ fn has(container: Option<&Container>, number: u16) -> bool {
     ports(container).any(|port| port.container_port == i32::from(number))
 }
 
-/// The port for clients, as the container declares it.
+/// Returns the client port that the container declares, or the default.
 pub fn client_port(container: Option<&Container>) -> u16 {
     let by_name = || named(container, &CLIENT_NAMES);
     let by_number = || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has(container, *number));
     by_name().or_else(by_number).unwrap_or(DEFAULT_CLIENT_PORT)
 }
 
-/// Another port for clients, with TLS.
+/// Returns the TLS client port, if it differs from the main client port.
 fn secure_port(container: &Container) -> Option<u16> {
     let by_number = || SECURE_PORTS.into_iter().find(|number| has(Some(container), *number));
     let found = named(Some(container), &SECURE_NAMES).or_else(by_number);
     found.filter(|found| *found != client_port(Some(container)))
 }
 
-/// Returns the ports that may take clients by TLS. Without a declared port for plain clients, any but the known others may.
+/// Returns the ports that may accept TLS clients. If no plaintext client port is declared, any port without another known purpose
+/// qualifies.
 fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     let is_other = |name: &str| OTHER_PORT_WORDS.iter().any(|word| name.contains(word));
     let declared = ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
@@ -304,13 +310,13 @@ pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {
     (!off).then(|| named(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
 }
 
-/// Whether one of these Services leads to the port for clients of a StatefulSet's pods.
+/// Returns whether one of the Services targets the client port of the StatefulSet's pods.
 pub fn leads_clients(set: &StatefulSet, services: &[std::sync::Arc<Service>]) -> bool {
     let container = server(set);
     client_endpoint(services, container, client_port(container)).is_some()
 }
 
-/// The Service for clients: one with an address of its own before a headless one, then the shortest name.
+/// Returns the address of the client Service. Prefers a Service with a cluster IP to a headless one, then the shortest name.
 pub(super) fn client_endpoint(services: &[std::sync::Arc<Service>], container: Option<&Container>, client_port: u16) -> Option<String> {
     let mut found: BTreeMap<(bool, usize, &str), String> = BTreeMap::new();
     for service in services {
@@ -323,7 +329,7 @@ pub(super) fn client_endpoint(services: &[std::sync::Arc<Service>], container: O
     found.into_values().next()
 }
 
-/// The Service's port that leads to the members' client port, by number or by the container port's name.
+/// Returns the Service port that targets the members' client port, by number or by name.
 fn service_port(service: &Service, container: Option<&Container>, client_port: u16) -> Option<i32> {
     let leads = |target: &IntOrString| match target {
         IntOrString::Int(number) => *number == i32::from(client_port),

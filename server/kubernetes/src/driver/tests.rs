@@ -1,4 +1,4 @@
-//! The driver on fixtures: each file is one StatefulSet as Kubernetes answers it, reduced to what its test is about.
+//! Driver tests. Each fixture is a StatefulSet as the API server returns it, trimmed to what its test needs.
 
 use std::sync::Arc;
 
@@ -39,7 +39,7 @@ struct Fixture {
 
 fn fixture(yaml: &str) -> Gathered {
     let fixture: Fixture = serde_saphyr::from_str(yaml).unwrap();
-    // As in the product: what is pruned away must not be needed.
+    // Prune as the server does, to prove that pruned fields aren't needed.
     let set = GatheredSet {
         stateful_set: Arc::new(fixture.stateful_set.pruned()),
         pods: fixture.pods.into_iter().map(|pod| Arc::new(pod.pruned())).collect(),

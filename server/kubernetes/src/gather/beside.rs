@@ -1,4 +1,4 @@
-//! What is known of objects beside an ensemble's own: the package that it is made of, and its disruption budget.
+//! Looks up objects outside an ensemble's ownership chain: its package and its PodDisruptionBudget.
 
 use std::sync::Arc;
 

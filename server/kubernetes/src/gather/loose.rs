@@ -1,4 +1,4 @@
-//! Pods that no StatefulSet made and that run ZooKeeper, by who makes them.
+//! Gathers ZooKeeper pods that don't belong to a StatefulSet, grouped by workload.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -14,12 +14,10 @@ use crate::{
 };
 
 impl Cluster {
-    /// All of them.
     pub(super) fn loose(&self, now: Timestamp) -> Vec<ObservedEnsemble> {
         self.observe_loose(self.objects.pods.all(), now, |_| true)
     }
 
-    /// Those whose maker has that name.
     pub(super) fn loose_named(&self, namespace: &str, name: &str, now: Timestamp) -> Vec<ObservedEnsemble> {
         self.observe_loose(self.objects.pods.within(namespace), now, |maker| maker == name)
     }
@@ -33,7 +31,7 @@ impl Cluster {
         }
         by_maker.retain(|(_, name), _| wanted(name));
         let found = by_maker.into_iter().filter_map(|((namespace, name), pods)| {
-            // Something else of that name is another ensemble.
+            // Another kind of object with this name is a different ensemble.
             let taken =
                 self.objects.stateful_sets.find(&namespace, &name).is_some() || !self.objects.owners.named(&namespace, &name).is_empty();
             let shown_as = if taken { DriverKind::Foreign.set_apart(&name) } else { name.clone() };

@@ -1,4 +1,4 @@
-//! The Services of a StatefulSet, and those of them that lead elsewhere, too.
+//! Finds a StatefulSet's Services, and those that it shares with another ensemble.
 
 use std::sync::Arc;
 
@@ -11,8 +11,10 @@ use crate::{
 };
 
 impl Cluster {
-    /// Services that select the pods, and where none of them leads clients there, those whose endpoints are the pods all the same: some are made by hand,
-    /// and Stackable's select a label that pods get when they are mounted. Beside them those that lead to one pod by its name.
+    /// Returns the Services that select the pods and, separately, those that select one pod by name.
+    ///
+    /// If none targets the client port, adds the Services whose endpoints are the pods. Some endpoints are managed manually, and
+    /// Stackable's Services select a label that pods only get at mount time.
     pub(super) fn services(&self, set: &StatefulSet, namespace: &str, pods: &[Arc<Pod>]) -> (Vec<Arc<Service>>, Vec<Arc<Service>>) {
         let mut found = self.objects.services.within(namespace);
         let name = set.metadata.name.as_deref().unwrap_or_default();
@@ -31,7 +33,7 @@ impl Cluster {
         (found, own)
     }
 
-    /// Of the Services those that select the pods of another ensemble, too, each with that one's StatefulSet.
+    /// Returns the Services that also select another ensemble's pods, each with that ensemble's StatefulSet.
     pub(super) fn shared(&self, set: &StatefulSet, namespace: &str, services: &[Arc<Service>]) -> Vec<(String, String)> {
         let leading: Vec<_> = services.iter().filter(|service| leads_clients(service)).collect();
         if leading.is_empty() {
@@ -52,12 +54,12 @@ fn leads_to_one(service: &Service, set: &str) -> bool {
     pod.and_then(|pod| pod.strip_prefix(set)?.strip_prefix('-')).is_some()
 }
 
-/// A headless Service gives names and leads nobody.
+/// Returns `false` for a headless Service, which provides DNS names but routes no clients.
 fn leads_clients(service: &Service) -> bool {
     service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).is_some_and(|ip| ip != "None")
 }
 
-/// Role groups of Stackable are one ensemble, and share their Service on purpose.
+/// Returns `false` for Stackable's role groups, which form one ensemble and share their Service on purpose.
 fn is_another_ensemble(set: &StatefulSet, other: &StatefulSet) -> bool {
     let owner = |set: &StatefulSet| set.metadata.owner_references.as_ref()?.first().map(|owner| owner.uid.clone());
     let of_one_owner = owner(set).is_some() && owner(set) == owner(other);

@@ -1,4 +1,4 @@
-//! What each action asks of Kubernetes. `deploy/kubernetes/act.yaml` gives all of it and nothing else; a test compares the two.
+//! The Kubernetes permissions that each action needs. `deploy/kubernetes/act.yaml` grants exactly these; a test compares the two.
 
 use std::collections::BTreeSet;
 
@@ -6,11 +6,11 @@ use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKi
 
 use crate::{before::READ, chroots::LIST_CHROOTS, log::READ_LOG};
 
-/// Reaching members where there is no route.
+/// Reaches members to which there is no direct route.
 pub(crate) const PORT_FORWARD: Permission = Permission::of("get", "", "pods/portforward");
-/// Letting pods go in agreement with their disruption budget. No action needs it: without it they are deleted.
+/// Removes pods while respecting their PodDisruptionBudget. Optional: without it, pods are deleted.
 pub const EVICT: Permission = Permission::of("create", "", "pods/eviction");
-/// Only for a namespace that is not there yet.
+/// Needed only if the namespace doesn't exist yet.
 pub(super) const MAKE_NAMESPACE: Permission = Permission::of("create", "", "namespaces");
 
 const PRAVEGA: &str = "zookeeper.pravega.io";
@@ -44,7 +44,7 @@ const CREATE: &[Permission] = &[
     Permission::of("create", "apps", "statefulsets"),
 ];
 
-/// Told to pravega's operator: its number, and, before, the volumes that earlier members left.
+/// Deletes the volumes of former members, then sets the replicas of the `ZookeeperCluster`.
 const SCALE_PRAVEGA: &[Permission] = &[
     Permission::of("get", PRAVEGA, "zookeeperclusters"),
     Permission::of("patch", PRAVEGA, "zookeeperclusters"),
@@ -56,7 +56,7 @@ const SCALE_PRAVEGA: &[Permission] = &[
 const SCALE_STACKABLE: &[Permission] =
     &[Permission::of("get", STACKABLE, "zookeeperclusters"), Permission::of("patch", STACKABLE, "zookeeperclusters")];
 
-/// The platform passes the number on; volumes that earlier members left are removed before.
+/// Deletes the volumes of former members, then sets the replicas, which OpenSaola passes down.
 const SCALE_OPEN_SAOLA: &[Permission] = &[
     Permission::of("get", "middleware.cn", "middlewares"),
     Permission::of("patch", "middleware.cn", "middlewares"),
@@ -85,10 +85,10 @@ const CREATE_OPEN_SAOLA: &[Permission] = &[
     Permission::of("create", "middleware.cn", "middlewares"),
 ];
 
-/// The object that a person declares; and the volumes, where they shall go, too.
+/// Deletes the custom resource and, if requested, the volumes.
 const DELETE_PRAVEGA: &[Permission] = &[
     Permission::of("get", PRAVEGA, "zookeeperclusters"),
-    // A finalizer for which its operator does not answer any more.
+    // To remove a finalizer that the operator no longer handles.
     Permission::of("patch", PRAVEGA, "zookeeperclusters"),
     Permission::of("delete", PRAVEGA, "zookeeperclusters"),
     Permission::of("get", "", "persistentvolumeclaims"),
@@ -124,18 +124,18 @@ const DELETE: &[Permission] = &[
     Permission::of("delete", "", "persistentvolumeclaims"),
 ];
 
-/// The number of members, with the note of how many there were.
+/// Sets the replicas and records the previous count.
 const STOP: &[Permission] = &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets")];
 
-/// The image is written; the pods are deleted one by one.
+/// Sets the image, then deletes the pods one at a time.
 const UPGRADE: &[Permission] =
     &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets"), Permission::of("delete", "", "pods")];
 
-/// pravega's operator is told the tag.
+/// Sets the image tag of the `ZookeeperCluster`.
 const UPGRADE_PRAVEGA: &[Permission] =
     &[Permission::of("get", PRAVEGA, "zookeeperclusters"), Permission::of("patch", PRAVEGA, "zookeeperclusters")];
 
-/// The template and the settings of before are written back, and the pods that cannot start are replaced.
+/// Restores the previous template and settings, and replaces the pods that can't start.
 const REPAIR: &[Permission] = &[
     Permission::of("get", "apps", "statefulsets"),
     Permission::of("patch", "apps", "statefulsets"),
@@ -145,7 +145,8 @@ const REPAIR: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// The claim and the pod of a member that is lost; and of our own layout the note that the others have served, so that an empty member joins them.
+/// Deletes a lost member's claim and pod. In Menagerie's layout, also records that the ensemble has formed, so that the empty member joins
+/// it.
 const REPLACE: &[Permission] = &[
     Permission::of("get", "", "persistentvolumeclaims"),
     Permission::of("delete", "", "persistentvolumeclaims"),
@@ -159,7 +160,7 @@ const REPLACE_BY_OWNER: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// pravega's operator is told the tag before, its status is put right, and the pod that cannot start is replaced.
+/// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::of("get", PRAVEGA, "zookeeperclusters"),
     Permission::of("patch", PRAVEGA, "zookeeperclusters"),
@@ -167,7 +168,7 @@ const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// The changed lines of the ConfigMap that members read, when that was, and the members, which read it when they start.
+/// Updates the ConfigMap, records the time, and restarts the members, which read it at start-up.
 const CONFIGURE: &[Permission] = &[
     Permission::of("get", "", "configmaps"),
     Permission::of("patch", "", "configmaps"),
@@ -175,7 +176,7 @@ const CONFIGURE: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// The fields of the operator's object; the ConfigMap that the operator makes of them is read.
+/// Updates the custom resource, and reads the ConfigMap that the operator generates from it.
 const CONFIGURE_PRAVEGA: &[Permission] = &[
     Permission::of("get", PRAVEGA, "zookeeperclusters"),
     Permission::of("patch", PRAVEGA, "zookeeperclusters"),
@@ -190,13 +191,14 @@ const CONFIGURE_OPEN_SAOLA: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// An annotation in the template; Kubernetes replaces the pods.
+/// Annotates the template, which makes Kubernetes replace the pods.
 const TRIGGER: &[Permission] = &[Permission::of("get", "apps", "statefulsets"), Permission::of("patch", "apps", "statefulsets")];
 
 const TRIGGER_PRAVEGA: &[Permission] =
     &[Permission::of("get", PRAVEGA, "zookeeperclusters"), Permission::of("patch", PRAVEGA, "zookeeperclusters")];
 
-/// The action, made once, with the labels of the `Middleware`; and what it left on the cluster beneath is removed where nobody acts on it.
+/// Creates one action with the labels of the `Middleware`. If no operator reacts, removes the action's annotations from the
+/// `ZookeeperCluster`.
 const TRIGGER_OPEN_SAOLA: &[Permission] = &[
     Permission::of("get", "middleware.cn", "middlewares"),
     Permission::of("get", "middleware.cn", "middlewareactions"),
@@ -208,7 +210,7 @@ const TRIGGER_OPEN_SAOLA: &[Permission] = &[
 const ANNOTATE_OPEN_SAOLA: &[Permission] =
     &[Permission::of("get", "middleware.cn", "middlewares"), Permission::of("patch", "middleware.cn", "middlewares")];
 
-/// What a restart needs that whoever runs the ensemble carries out.
+/// Returns the permissions needed to restart an ensemble with this method.
 pub const fn needs_of_trigger(by: RestartBy, driver: DriverKind) -> &'static [Permission] {
     match (by, driver) {
         (RestartBy::Panel, _) => RESTART,
@@ -221,7 +223,7 @@ pub const fn needs_of_trigger(by: RestartBy, driver: DriverKind) -> &'static [Pe
     }
 }
 
-/// The changed fields of the template, whether its scripts read the log's level, and the pods, which are made anew one by one.
+/// Updates the template, checks whether the start script supports a log level, and recreates the pods one at a time.
 const POD_TEMPLATE: &[Permission] = &[
     Permission::of("get", "apps", "statefulsets"),
     Permission::of("patch", "apps", "statefulsets"),
@@ -229,7 +231,8 @@ const POD_TEMPLATE: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// The operator is told, and replaces the pods; only one that no node takes, and for which its controller waits in vain, is deleted.
+/// Updates the custom resource; the operator replaces the pods. Menagerie deletes only an unschedulable pod, for which the controller would
+/// wait forever.
 const POD_TEMPLATE_PRAVEGA: &[Permission] = &[
     Permission::of("get", PRAVEGA, "zookeeperclusters"),
     Permission::of("patch", PRAVEGA, "zookeeperclusters"),
@@ -248,7 +251,7 @@ const POD_TEMPLATE_OPEN_SAOLA: &[Permission] = &[
     Permission::of("delete", "", "pods"),
 ];
 
-/// What an action needs, by who runs the ensemble.
+/// Returns the permissions that an action needs with this driver.
 pub const fn needs(action: ActionKind, driver: DriverKind) -> &'static [Permission] {
     match (action, driver) {
         (ActionKind::Restart, _) => RESTART,
@@ -289,7 +292,7 @@ pub const fn needs(action: ActionKind, driver: DriverKind) -> &'static [Permissi
     }
 }
 
-/// The network policy of a new ensemble. A panel that may not write one makes the ensemble without it, and says so.
+/// Manages a new ensemble's NetworkPolicy. Optional: without it, Menagerie creates the ensemble with no policy and says so.
 pub const POLICY: &[Permission] = &[
     Permission::of("get", "networking.k8s.io", "networkpolicies"),
     Permission::of("patch", "networking.k8s.io", "networkpolicies"),
@@ -297,14 +300,14 @@ pub const POLICY: &[Permission] = &[
     Permission::of("delete", "networking.k8s.io", "networkpolicies"),
 ];
 
-/// Keeping other panels off an ensemble while it is changed. No action needs it: without it nothing keeps them off.
+/// Locks an ensemble against other Menagerie servers during a change. Optional: without it, there is no such lock.
 pub const HOLD: &[Permission] = &[
     Permission::of("get", "coordination.k8s.io", "leases"),
     Permission::of("create", "coordination.k8s.io", "leases"),
     Permission::of("update", "coordination.k8s.io", "leases"),
 ];
 
-/// Everything that is asked about, once.
+/// Returns every permission that is checked.
 pub(super) fn every() -> BTreeSet<Permission> {
     let of = |action| DriverKind::ALL.into_iter().flat_map(move |driver| needs(action, driver));
     let told = |by| DriverKind::ALL.into_iter().flat_map(move |driver| needs_of_trigger(by, driver));

@@ -1,4 +1,5 @@
-//! The two questions that Kubernetes answers to everybody about themselves: one permission in a namespace or in all, and all rules in a namespace.
+//! The two self-reviews that any Kubernetes identity may request: `SelfSubjectAccessReview` for one permission, and
+//! `SelfSubjectRulesReview` for all rules in a namespace.
 
 use k8s_openapi::api::authorization::v1::{
     ResourceAttributes, ResourceRule, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec, SelfSubjectRulesReview,
@@ -10,7 +11,7 @@ use tracing::debug;
 
 use crate::write;
 
-/// Whether a permission is given in that namespace, or in all of them; `None` without an answer.
+/// Checks a permission in a namespace, or cluster-wide. Returns `None` if the request fails.
 pub(super) async fn one(client: &Client, permission: &Permission, namespace: Option<&str>) -> Option<bool> {
     let (resource, subresource) = match permission.resource.split_once('/') {
         Some((resource, subresource)) => (resource, Some(subresource.to_owned())),
@@ -34,7 +35,7 @@ pub(super) async fn one(client: &Client, permission: &Permission, namespace: Opt
 /// The rules of a namespace.
 pub(super) struct Given(Vec<ResourceRule>);
 
-/// What is given in a namespace: `None` without an answer, `Some(None)` where the API server does not know all of it.
+/// Fetches the rules of a namespace. Returns `None` if the request fails, and `Some(None)` if the API server's list is incomplete.
 pub(super) async fn within(client: &Client, namespace: &str) -> Option<Option<Given>> {
     let spec = SelfSubjectRulesReviewSpec { namespace: Some(namespace.to_owned()) };
     let review = SelfSubjectRulesReview { spec, ..SelfSubjectRulesReview::default() };
@@ -44,7 +45,7 @@ pub(super) async fn within(client: &Client, namespace: &str) -> Option<Option<Gi
 }
 
 impl Given {
-    /// Whether a rule gives the permission on every object of its kind.
+    /// Returns whether a rule grants the permission on every object of its kind.
     pub(super) fn gives(&self, permission: &Permission) -> bool {
         let has = |list: &Option<Vec<String>>, wanted: &str| list.iter().flatten().any(|item| item == "*" || item == wanted);
         let every_object = |rule: &ResourceRule| rule.resource_names.iter().flatten().next().is_none();

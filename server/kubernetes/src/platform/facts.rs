@@ -1,4 +1,4 @@
-//! What is known of operators when a change of one is planned: from memory, but for the definition and the baseline, which are asked for just then.
+//! Facts for planning a change to an operator. The CRD and the baseline are fetched on demand; the rest comes from the cache.
 
 use k8s_openapi::{
     apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition,
@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl Cluster {
-    /// What a change of an operator that is made from that baseline is planned by.
+    /// Collects the facts for planning a change to an operator with this baseline.
     pub async fn operator_facts(&self, baseline: &str) -> Result<OperatorFacts, WriteError> {
         let owners = &self.objects.owners;
         let enabled = self.enabled().map(|(name, version)| Enabled { name, version });
@@ -37,15 +37,15 @@ impl Cluster {
         })
     }
 
-    /// The package of an operator's baseline; `None` where there is no such baseline.
+    /// Fetches the package of an operator baseline. Returns `None` if the baseline doesn't exist.
     async fn package_of_baseline(&self, baseline: &str) -> Result<Option<String>, WriteError> {
-        // Its type says that it belongs to a namespace, as all of these do; the address of one that does not is the same.
+        // The Rust type is namespaced, like all custom kinds here, but `Api::all` gives the right URL for a cluster-scoped object.
         let api: Api<Custom<MiddlewareOperatorBaseline>> = Api::all(self.client.clone());
         let found = within(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
         Ok(found.and_then(|found| label(&found.metadata, NAME)))
     }
 
-    /// Who wrote the definition that is served; not what is in it.
+    /// Fetches the package and field managers of pravega's CRD, without its schema.
     async fn served_definition(&self) -> Result<Option<Definition>, WriteError> {
         let api: Api<CustomResourceDefinition> = Api::all(self.client.clone());
         let name = format!("{}.{}", Pravega::PLURAL, Pravega::GROUP);
@@ -54,7 +54,7 @@ impl Cluster {
     }
 }
 
-/// By the manager of `spec.versions`, which has one value as a whole: whoever wrote it last under another value has it alone.
+/// Finds the managers of `spec.versions`. The field is atomic, so the last manager to change it becomes its only owner.
 fn definition(meta: &ObjectMeta) -> Definition {
     let has_versions = |entry: &&ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref().map(|fields| &fields.0);

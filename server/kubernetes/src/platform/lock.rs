@@ -1,4 +1,5 @@
-//! The lock that operators in one namespace share, whatever they watch. Those that wait for it look ready and do nothing.
+//! The leader lock that all operators in a namespace share, whichever namespaces they watch. Operators waiting for it look ready but do
+//! nothing.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Every package that is known: by its Secret, by the object that the platform makes of it, or only by those who name it.
+//! Lists OpenSaola packages, whether known from their Secret, their `MiddlewarePackage`, or only from objects that reference them.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ const INSTALL_ERROR: &str = "middleware.cn/installError";
 const UNINSTALL_ERROR: &str = "middleware.cn/uninstallError";
 
 impl Cluster {
-    /// Every package, also those that only their users still name.
+    /// Returns all packages, including deleted ones that are still referenced.
     pub fn packages(&self) -> ClusterPackages {
         let platform = &self.objects.owners.platform;
         let are_secrets_known = platform.secrets.condition().ready;
@@ -49,12 +49,13 @@ impl Cluster {
             lacks: self.package().err(),
             packages,
             operators: self.operators(),
-            // Those that it has collected are known elsewhere.
+            // Filled in elsewhere, where the actions that OpenSaola has garbage-collected are known too.
             actions: Vec::new(),
         }
     }
 
-    /// Those who name a package. Where packages may not be read, none of them is known to be gone.
+    /// Adds the ensembles and operators that reference each package. `add_missing` is false if packages can't be read, since none is then
+    /// known to be deleted.
     fn add_users(&self, rows: &mut BTreeMap<String, PackageRow>, may_be_gone: bool) {
         let owners = &self.objects.owners;
         let mut row = |meta: &ObjectMeta, add: &dyn Fn(&mut PackageRow)| {
@@ -74,7 +75,7 @@ impl Cluster {
         }
     }
 
-    /// The package that an object names, where packages are known and there is none such: what the platform made of its Secret goes with that.
+    /// Returns the package that an object references, if it is known not to exist. A `MiddlewarePackage` is deleted along with its Secret.
     pub(crate) fn package_gone(&self, meta: &ObjectMeta) -> Option<String> {
         let platform = &self.objects.owners.platform;
         let is_there =
@@ -82,14 +83,14 @@ impl Cluster {
         label(meta, NAME).filter(|name| platform.packages.condition().ready && !is_there(name))
     }
 
-    /// Without its Secret a package's state is that of its baseline.
+    /// Infers a package's state from the baseline, for when its Secret can't be read.
     fn by_baseline(&self, package: &ObjectMeta) -> PackageState {
         let is_enabled = self.enabled().is_some_and(|(name, _)| package.name.as_ref() == Some(&name));
         if is_enabled { PackageState::Enabled } else { PackageState::Disabled }
     }
 }
 
-/// The state by what stands on the Secret.
+/// Sets the row's state from the Secret's labels and annotations.
 fn tell(row: &mut PackageRow, secret: &ObjectMeta) {
     let annotation = |key: &str| secret.annotations.as_ref().and_then(|annotations| annotations.get(key)).cloned();
     let (install_error, uninstall_error) = (annotation(INSTALL_ERROR), annotation(UNINSTALL_ERROR));
@@ -100,18 +101,17 @@ fn tell(row: &mut PackageRow, secret: &ObjectMeta) {
         _ => PackageState::Disabled,
     };
     row.is_retried = row.state == PackageState::Failed && annotation(INSTALL).is_some();
-    // The platform writes `false` where somebody disables a package, and takes the label off where another one is installed.
+    // OpenSaola writes `false` when a user disables a package, and removes the label when another package is installed.
     let is_replaced = row.state == PackageState::Disabled && label(secret, ENABLED).is_none();
     row.replaced = secret.resource_version.as_ref().filter(|_| is_replaced).and_then(|version| version.parse().ok());
     row.errors.splice(0..0, install_error.into_iter().chain(uninstall_error));
 }
 
-/// OpenSaola runs other middleware, too.
+/// Excludes the packages of other middleware that OpenSaola runs.
 fn is_of_zookeeper(secret: &ObjectMeta) -> bool {
     label(secret, COMPONENT).is_some_and(|component| component.eq_ignore_ascii_case("zookeeper"))
 }
 
-/// A package that the platform has made an object of.
 fn row(package: &Custom<MiddlewarePackage>, state: PackageState) -> PackageRow {
     let conditions = package.body.status.get("conditions").and_then(Value::as_array);
     let failed = conditions.into_iter().flatten().filter(|condition| condition["status"] == "False");
@@ -122,7 +122,7 @@ fn row(package: &Custom<MiddlewarePackage>, state: PackageState) -> PackageRow {
     }
 }
 
-/// A package that is only named.
+/// Builds the row of a package that is known only by name.
 fn named(meta: &ObjectMeta, name: &str) -> PackageRow {
     PackageRow {
         name: name.to_owned(),

@@ -1,4 +1,4 @@
-//! What the platform runs beside packages: operators, and actions as long as it remembers them.
+//! Lists OpenSaola's operators, and the actions that it hasn't garbage-collected yet.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
@@ -16,7 +16,7 @@ use crate::{
 };
 
 impl Cluster {
-    /// Operators of ZooKeeper, by namespace and name.
+    /// Returns the ZooKeeper operators, sorted by namespace and name.
     pub(super) fn operators(&self) -> Vec<OperatorRow> {
         let all = self.objects.owners.platform.operators.all();
         let mut rows: Vec<_> = all.iter().map(|operator| operator_row(operator)).collect();
@@ -24,12 +24,12 @@ impl Cluster {
         rows
     }
 
-    /// Actions that the platform has not collected yet, in no order.
+    /// Returns the actions that OpenSaola hasn't garbage-collected yet, in no particular order.
     pub fn actions(&self) -> Vec<ActionRow> {
         self.objects.owners.platform.actions.all().iter().map(|action| action_row(self.name(), action)).collect()
     }
 
-    /// Whether those are all: an action that is not among them has been collected.
+    /// Returns whether `actions` is complete, so that an absent action must have been garbage-collected.
     pub fn sees_actions(&self) -> bool {
         self.objects.owners.platform.actions.condition().ready
     }
@@ -46,7 +46,7 @@ fn operator_row(operator: &Custom<MiddlewareOperator>) -> OperatorRow {
         package: label(&operator.metadata, NAME).unwrap_or_default(),
         baseline: text(spec, "baseline"),
         watches: watches(spec),
-        // Its state is `Available` before any of its pods is there.
+        // `state` is `Available` before any pod exists, so use `ready`.
         is_ready: status["ready"] == true && !is_leaving,
         is_current: observed.is_none_or(|observed| Some(observed) >= operator.metadata.generation),
         is_leaving,
@@ -60,7 +60,7 @@ fn operator_row(operator: &Custom<MiddlewareOperator>) -> OperatorRow {
     }
 }
 
-/// The namespaces that it was told to watch. What it was not told the baseline says: all of them.
+/// Returns the namespaces that the operator is configured to watch. Empty means the baseline's default, which is all of them.
 fn watches(spec: &Value) -> Vec<String> {
     let containers = spec.pointer("/deployment/spec/template/spec/containers").and_then(Value::as_array);
     let variables = containers.into_iter().flatten().filter_map(|container| container.get("env")?.as_array()).flatten();
@@ -68,7 +68,7 @@ fn watches(spec: &Value) -> Vec<String> {
     told.next().map(watched).unwrap_or_default()
 }
 
-/// The condition that fails, where the platform says that it cannot do what is declared.
+/// Returns the failing condition's message if OpenSaola reports that it can't apply the spec.
 fn trouble(body: &Body) -> String {
     if text(&body.status, "state") != "Unavailable" {
         return String::new();

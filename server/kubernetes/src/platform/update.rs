@@ -1,4 +1,4 @@
-//! The package that an ensemble is changed by, and another one that was asked for.
+//! The package that an ensemble or operator uses, and any pending update to another version.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::EnsembleName;
@@ -7,35 +7,35 @@ use serde_json::Value;
 use super::{NAME, VERSION, label};
 use crate::{Cluster, custom::Body};
 
-/// The annotation by which another version is asked for.
+/// The annotation that requests another package version.
 pub const UPDATE: &str = "middleware.cn/update";
 
-/// What stands on a `Middleware` or an operator about its package.
+/// The package information on a `Middleware` or `MiddlewareOperator`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NamedPackage {
     pub package: String,
     pub version: String,
-    /// A version that was asked for and is not taken in.
+    /// A version that has been requested but not applied.
     pub asked: Option<String>,
-    /// Why it could not be, in the platform's own words.
+    /// OpenSaola's message if the update failed.
     pub said: Option<String>,
     pub resource_version: String,
 }
 
 impl Cluster {
-    /// What is known of an ensemble's package, from memory; `None` where it is no `Middleware`.
+    /// Returns an ensemble's package from the cache, or `None` if the ensemble isn't a `Middleware`.
     pub fn package_of(&self, name: &EnsembleName) -> Option<NamedPackage> {
         let middleware = self.objects.owners.middlewares.find(&name.namespace, &name.name)?;
         named(&middleware.metadata, &middleware.body)
     }
 
-    /// The same of a MiddlewareOperator.
+    /// Returns the package of a `MiddlewareOperator` from the cache.
     pub fn package_of_operator(&self, namespace: &str, name: &str) -> Option<NamedPackage> {
         let operator = self.objects.owners.platform.operators.find(namespace, name)?;
         named(&operator.metadata, &operator.body)
     }
 
-    /// Name and version of the package that is enabled.
+    /// Returns the name and version of the enabled package.
     pub fn enabled_package(&self) -> Option<(String, String)> {
         self.enabled()
     }

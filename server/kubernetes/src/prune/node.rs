@@ -1,4 +1,4 @@
-//! What is kept of a node of what was read of it.
+//! Prunes nodes for the cache.
 
 use super::{Watched, identity};
 use crate::node::Node;

@@ -1,4 +1,4 @@
-//! What is kept of a pod of what was read of it. Of pods that no StatefulSet made only those are kept that run ZooKeeper, or may.
+//! Prunes pods for the cache. Pods outside a StatefulSet are cached only if they run ZooKeeper, or might.
 
 use k8s_openapi::api::core::v1::{ContainerState, ContainerStateTerminated};
 
@@ -8,7 +8,7 @@ use crate::{
     pod::{ContainerStatus, Pod, PodSpec, VolumeKind},
 };
 
-/// A container may end with pages of its log as message; this much is read.
+/// The limit on a termination message, which can hold pages of log output.
 const LONGEST_MESSAGE: usize = 400;
 /// The label that names the revision of the template, set by the StatefulSet's controller.
 const REVISION: &str = "controller-revision-hash";
@@ -21,7 +21,7 @@ impl Watched for Pod {
     fn pruned(mut self) -> Self {
         let mut revision = None;
         if self.is_of_stateful_set() {
-            // One label is read, and a map of one takes half a kilobyte.
+            // Only one label is needed, and even a one-entry map takes half a kilobyte.
             revision = self.metadata.labels.take().and_then(|mut labels| labels.remove(REVISION));
             self.spec.containers.iter_mut().for_each(|container| container.server = None);
         }
@@ -32,7 +32,7 @@ impl Watched for Pod {
     }
 }
 
-/// Only where a server can write its data can lie; every pod has a token and some settings mounted besides.
+/// Drops volumes that can't hold data, such as the token and configuration that every pod mounts.
 fn without_what_is_given(spec: &mut PodSpec) {
     spec.volumes.retain(|volume| volume.kind != VolumeKind::Given);
     for container in &mut spec.containers {

@@ -1,6 +1,8 @@
-//! What is kept of a StatefulSet: what tells whether it is ZooKeeper, how it is laid out, where its data lies, and what its pods ask of a node. Never
-//! the values of environment variables, but for those that name members, ports, directories or the heap. Of an operator's StatefulSet also what its object declares of the pods, so that
-//! it can be told when that is not followed.
+//! Prunes StatefulSets for the cache.
+//!
+//! Keeps the fields needed for recognition, layout, storage and scheduling. Environment variables lose their values unless they set
+//! members, ports, directories or the heap. An operator's StatefulSet also keeps the pod fields that its custom resource declares, so that
+//! drift can be detected.
 
 use k8s_openapi::{
     api::{
@@ -19,7 +21,7 @@ use crate::{
     pod::VolumeKind,
 };
 
-/// Variables whose value is read: members, ids, ports, directories and the heap. They hold no secret in any image that is known.
+/// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image puts secrets in them.
 const READ: [&str; 10] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
@@ -44,7 +46,7 @@ impl Watched for StatefulSet {
     }
 }
 
-/// Whether an object says what its pods are like, which the StatefulSet then follows.
+/// Returns whether a pravega `ZookeeperCluster` declares the StatefulSet's pod template.
 fn is_declared(meta: &ObjectMeta) -> bool {
     let mut owners = meta.owner_references.iter().flatten();
     owners.any(|owner| owner.kind == Pravega::KIND && owner.api_version.starts_with(Pravega::GROUP))
@@ -81,14 +83,14 @@ fn template(template: PodTemplateSpec) -> PodTemplateSpec {
     }
 }
 
-/// Of affinities only what must keep pods away from each other.
+/// Keeps only the required pod anti-affinity.
 fn apart(affinity: Affinity) -> Option<Affinity> {
     let required = affinity.pod_anti_affinity?.required_during_scheduling_ignored_during_execution?;
     let pods = PodAntiAffinity { required_during_scheduling_ignored_during_execution: Some(required), ..PodAntiAffinity::default() };
     Some(Affinity { pod_anti_affinity: Some(pods), ..Affinity::default() })
 }
 
-/// The same with all that an operator's object declares.
+/// Like `prune_template`, but keeps every field that a custom resource can declare.
 fn declared(mut whole: PodTemplateSpec) -> PodTemplateSpec {
     let annotations = whole.metadata.as_mut().and_then(|meta| meta.annotations.take());
     let pod = whole.spec.as_ref();
@@ -120,13 +122,13 @@ fn container(container: Container) -> Container {
         env: container.env.map(|env| env.into_iter().map(variable).collect()),
         env_from: container.env_from,
         volume_mounts: container.volume_mounts,
-        // That there is one tells; how it asks does not.
+        // Only the probe's presence matters.
         readiness_probe: container.readiness_probe.map(|_| Probe::default()),
         ..Container::default()
     }
 }
 
-/// What it requests of CPU and memory, and its memory limit; Kubernetes requests a limit where nothing else is said.
+/// Keeps the CPU and memory requests and the memory limit. As in Kubernetes, a missing request defaults to the limit.
 fn requested(resources: ResourceRequirements) -> Option<ResourceRequirements> {
     let (mut requests, limits) = (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
     let memory_limit = limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
@@ -141,7 +143,7 @@ fn requested(resources: ResourceRequirements) -> Option<ResourceRequirements> {
     })
 }
 
-/// Words of the command that say it starts ZooKeeper or name its members.
+/// Keeps the arguments that start ZooKeeper or list its members.
 fn telling(words: Vec<String>) -> Vec<String> {
     words
         .into_iter()

@@ -1,5 +1,5 @@
-//! Ending an ensemble: the object that a person declares, with everything that it owns; and what this panel made beside its StatefulSet. Each
-//! delete carries the uid that was seen, so that an object made later under the name is never taken for the one that was meant.
+//! Deletes an ensemble: its topmost resource with all dependents, and the auxiliary objects that Menagerie created. Every request has a UID
+//! precondition, which protects a newer object with the same name.
 
 use k8s_openapi::{
     api::{
@@ -19,17 +19,17 @@ use serde_json::json;
 use super::{Deleted, WriteError, delete_seen, within};
 use crate::{Cluster, POLICY, manifest::resource, mark};
 
-/// Pods of a StatefulSet are looked up by name: a member's id ends at 255.
+/// The number of pod names to look up. Member IDs go up to 255.
 const ORDINALS: u16 = 256;
 
 impl Cluster {
-    /// Deletes the object with this uid, and has what it owns collected after it.
+    /// Deletes the object if it has this UID. Kubernetes garbage-collects its dependents.
     pub async fn delete_object(&self, namespace: &str, object: &ObjectRef, uid: &str, dry_run: bool) -> Result<Deleted, WriteError> {
         let api = self.api_of(namespace, object)?;
         delete_seen(&api, said(object), &object.name, uid, dry_run, Some(propagation(object))).await
     }
 
-    /// Removes a finalizer of the object with this uid; nothing where it has none of that name.
+    /// Removes a finalizer, if present, from the object with this UID.
     pub async fn remove_finalizer(&self, namespace: &str, object: &ObjectRef, uid: &str, finalizer: &str) -> Result<(), WriteError> {
         let api = self.api_of(namespace, object)?;
         let found = within(said(object), api.get_metadata_opt(&object.name)).await?;
@@ -44,7 +44,7 @@ impl Cluster {
         within(said(object), api.patch_metadata(&object.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
-    /// What is left of the object with this uid: the finalizers that it waits for; `None` once it is gone.
+    /// Fetches the finalizers of the object with this UID. Returns `None` once the object is gone.
     pub async fn remains(&self, namespace: &str, object: &ObjectRef, uid: &str) -> Result<Option<Vec<String>>, WriteError> {
         let api = self.api_of(namespace, object)?;
         let found = within(said(object), api.get_metadata_opt(&object.name)).await?;
@@ -52,15 +52,15 @@ impl Cluster {
         Ok(same.map(|meta| meta.finalizers.unwrap_or_default()))
     }
 
-    /// What is still there of a StatefulSet of that name, itself and its pods, from memory.
+    /// Lists the StatefulSet and those of its pods that are still in the cache.
     pub fn left_of(&self, namespace: &str, stateful_set: &str) -> Vec<String> {
         let itself = self.objects.stateful_sets.find(namespace, stateful_set).map(|_| format!("StatefulSet {stateful_set}"));
         let pods = (0..ORDINALS).map(|ordinal| format!("{stateful_set}-{ordinal}"));
         itself.into_iter().chain(pods.filter(|pod| self.objects.pods.find(namespace, pod).is_some())).collect()
     }
 
-    /// Deletes what this panel made beside the StatefulSet, and nothing that anybody else made under the names. Answers how many objects
-    /// were there.
+    /// Deletes the objects that Menagerie created along with the StatefulSet, and returns how many existed. Skips unmanaged objects with
+    /// the same names.
     pub async fn delete_beside(&self, name: &EnsembleName, secret: bool) -> Result<u16, WriteError> {
         let base = &name.name;
         let mut gone = 0;
@@ -68,7 +68,7 @@ impl Cluster {
         gone += self.delete_ours::<Service>(name, &format!("{base}-headless")).await?;
         gone += self.delete_ours::<Service>(name, &format!("{base}-client")).await?;
         gone += self.delete_ours::<PodDisruptionBudget>(name, base).await?;
-        // A panel that may not write network policies has made none.
+        // Without this permission, Menagerie can't have created a NetworkPolicy.
         if self.lacks(POLICY, &name.namespace).is_empty() {
             gone += self.delete_ours::<NetworkPolicy>(name, base).await?;
         }
@@ -93,14 +93,16 @@ impl Cluster {
     }
 }
 
-/// Made by this panel for just this ensemble.
+/// Returns whether Menagerie created the object for this ensemble.
 fn is_part_of(meta: &ObjectMeta, ensemble: &str) -> bool {
     let instance = meta.labels.as_ref().and_then(|labels| labels.get("app.kubernetes.io/instance"));
     mark::is_ours(meta) && instance.is_some_and(|instance| instance == ensemble)
 }
 
-/// A StatefulSet stays, marked, until its pods are gone. An operator's object must not: as long as pravega's is there (0.2.15), also marked for
-/// deletion, its operator makes the StatefulSet anew each time it is collected, and the deletion never ends.
+/// Chooses foreground deletion for a StatefulSet, so that it stays until its pods are gone.
+///
+/// A custom resource needs background deletion. While it exists, even marked for deletion, the pravega operator (0.2.15) keeps recreating
+/// the StatefulSet, so the deletion would never finish.
 fn propagation(object: &ObjectRef) -> PropagationPolicy {
     if object.kind == "StatefulSet" { PropagationPolicy::Foreground } else { PropagationPolicy::Background }
 }

@@ -1,26 +1,26 @@
-//! Answers of the API server that people must be able to tell apart, each with Kubernetes' own sentence.
+//! API server errors that users need to distinguish, each with Kubernetes' own message.
 
 use kube::core::Status;
 
-/// What the API server (1.34) says of an object that it cannot read.
+/// Messages that the API server (1.34) returns for an object that it can't decode.
 const UNREADABLE: [&str; 2] = ["failed to create typed patch object", "unable to convert unstructured object"];
 
-/// A write that was not done.
+/// A failed request to the API server.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
-    /// No answer: it may or may not have been done.
+    /// There was no usable response, so the write may or may not have been applied.
     #[error("the API server did not answer about {object}")]
     Silent { object: String, source: Option<Box<kube::Error>> },
     /// There is no such object.
     #[error("there is no {object}")]
     Gone { object: String },
-    /// The object is not the one, or not the version, that was seen.
+    /// The UID or resource version no longer matches.
     #[error("{object} changed since it was seen: {message}")]
     Conflict { object: String, message: String },
     /// Another manager owns a field that would be written.
     #[error("{manager} owns {field} of {object}")]
     Owned { object: String, field: String, manager: String },
-    /// Refused by permission, admission or validation.
+    /// Rejected by authorisation, admission or validation.
     #[error("{object}: {message}")]
     Refused { object: String, message: String },
 }
@@ -33,27 +33,27 @@ impl WriteError {
         }
     }
 
-    /// A status is an answer, except where the server says it cannot answer now.
+    /// Classifies a status. Throttling and server errors count as unreachable.
     fn told(object: String, status: &Status) -> Self {
         let message = status.message.clone();
         match (status.code, owner(status)) {
             (404, _) => WriteError::Gone { object },
             (409, Some((field, manager))) => WriteError::Owned { object, field, manager },
             (409, None) => WriteError::Conflict { object, message },
-            // A value of the wrong type or form is answered with 500: that is a refusal.
+            // A value with the wrong type or format gets a 500, but is really a rejection.
             (500, _) if UNREADABLE.iter().any(|words| message.contains(words)) => WriteError::Refused { object, message },
             (429 | 500.., _) => WriteError::Silent { object, source: Some(Box::new(kube::Error::Api(status.clone().boxed()))) },
             _ => WriteError::Refused { object, message },
         }
     }
 
-    /// Whether asking again later makes sense.
+    /// Returns whether the API server was unreachable, so that a retry may succeed.
     pub fn is_silent(&self) -> bool {
         matches!(self, WriteError::Silent { .. })
     }
 }
 
-/// The field and its manager, where server-side apply met one: `conflict with "argocd-controller" using apps/v1`.
+/// Parses the field and manager of a server-side apply conflict: `conflict with "argocd-controller" using apps/v1`.
 fn owner(status: &Status) -> Option<(String, String)> {
     let causes = &status.details.as_ref()?.causes;
     let cause = causes.iter().find(|cause| cause.reason == "FieldManagerConflict")?;

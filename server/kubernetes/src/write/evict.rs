@@ -1,5 +1,5 @@
-//! Having a pod go by eviction, so that its disruption budget counts it at once: a drain of a node at the same moment is then told to wait. A plain
-//! deletion is counted only when the budget's controller has seen the pod go.
+//! Evicts pods. An eviction counts against the PodDisruptionBudget immediately, so a concurrent node drain has to wait. A plain deletion
+//! counts only once the disruption controller has observed it.
 
 use k8s_openapi::api::{core::v1::Pod, policy::v1::PodDisruptionBudget};
 use kube::{
@@ -16,18 +16,19 @@ use crate::{
     reflect::{selector_of_budget, selects},
 };
 
-/// What became of a pod that was to go.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Evicted {
-    /// It goes, or went before.
+    /// The pod is terminating or already gone.
     Gone(Deleted),
-    /// Its budget does not allow it now; Kubernetes' own sentence.
+    /// The PodDisruptionBudget doesn't allow the eviction now. `message` comes from Kubernetes.
     NotNow { message: String },
 }
 
 impl Cluster {
-    /// Has the pod with this uid go and no other of its name: by eviction where one budget counts the pods of this StatefulSet and the panel may evict,
-    /// else by deletion. Kubernetes evicts no pod that two budgets count.
+    /// Evicts the pod if it has this UID.
+    ///
+    /// Deletes it instead unless Menagerie has permission to evict and exactly one PodDisruptionBudget covers the StatefulSet. Kubernetes
+    /// never evicts a pod that two budgets cover.
     pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &str) -> Result<Evicted, WriteError> {
         if self.budgets_of(namespace, set) != 1 || !self.lacks(&[EVICT], namespace).is_empty() {
             return self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone);
@@ -42,7 +43,7 @@ impl Cluster {
         match tokio::time::timeout(LIMIT, pods.create_subresource::<_, Status>("eviction", pod, &params, &eviction)).await {
             Ok(Ok(_)) => Ok(Evicted::Gone(Deleted::Marked)),
             Ok(Err(kube::Error::Api(status))) if status.code == 429 => Ok(Evicted::NotNow { message: said(&status) }),
-            // A role of an earlier release does not give it, and that may not be known yet.
+            // A role from an earlier release doesn't grant eviction, and the permission cache may not show that yet.
             Ok(Err(kube::Error::Api(status))) if status.code == 403 => self.delete_pod(namespace, pod, uid, false).await.map(Evicted::Gone),
             Ok(Err(error)) => match WriteError::of(object, error) {
                 WriteError::Gone { .. } => Ok(Evicted::Gone(Deleted::Absent)),
@@ -60,7 +61,7 @@ impl Cluster {
     }
 }
 
-/// The cause names the budget and its figures; the sentence above it does not.
+/// Prefers the cause's message, which names the budget and its counts, to the generic one.
 fn said(status: &Status) -> String {
     let causes = status.details.iter().flat_map(|details| &details.causes);
     causes.map(|cause| cause.message.clone()).find(|message| !message.is_empty()).unwrap_or_else(|| status.message.clone())

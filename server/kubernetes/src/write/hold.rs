@@ -1,5 +1,7 @@
-//! The Lease beside a StatefulSet at which panels meet that share no Postgres, and one panel that knows a cluster by two names. Whether its holder still
-//! lives is for whoever looks twice: clocks of two machines are never compared to take it from somebody.
+//! A Lease per StatefulSet. It coordinates Menagerie servers that don't share a database, and a server that knows one cluster under two
+//! names.
+//!
+//! Callers detect a dead holder by reading the Lease twice. A takeover never compares the clocks of two machines.
 
 use std::time::Duration;
 
@@ -17,20 +19,20 @@ use menagerie_model::Timestamp;
 use super::{WriteError, within};
 use crate::{Cluster, HOLD, mark};
 
-/// Who has an ensemble in hand.
+/// The state of an ensemble's Lease, from the caller's point of view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hand {
-    /// Whoever asked.
+    /// The caller holds the Lease.
     Ours,
-    /// Nobody, or somebody whose time was over long ago.
+    /// The Lease has no holder, or has expired.
     Free,
-    /// Somebody else, as written in this version of the Lease.
+    /// Another holder has the Lease, as of this resource version.
     Others { holder: String, version: String },
-    /// This panel may not write Leases there: a role of an earlier release does not give it.
+    /// Menagerie lacks permission to write Leases in the namespace, as with a role from an earlier release.
     Unknown,
 }
 
-/// Who wants to hold an ensemble, and for how long without a sign of life.
+/// The identity that requests a Lease, and how long the Lease lasts without renewal.
 #[derive(Clone, Copy, Debug)]
 pub struct Holder<'a> {
     pub id: &'a str,
@@ -39,7 +41,7 @@ pub struct Holder<'a> {
 }
 
 impl Cluster {
-    /// Who has it in hand, for a plan: a Lease that was not renewed in time, by its own clock, is nobody's.
+    /// Fetches the state for planning. A Lease that has expired according to its own timestamps counts as free.
     pub async fn hand(&self, namespace: &str, set: &str, now: Timestamp) -> Result<Hand, WriteError> {
         let Some(lease) = self.lease(namespace, set).await? else { return Ok(Hand::Free) };
         let spec = lease.spec.clone().unwrap_or_default();
@@ -48,7 +50,7 @@ impl Cluster {
         Ok(if renewed + span < now.ms() { Hand::Free } else { hand_of(&lease, "") })
     }
 
-    /// Takes it, or renews it. `dead` is a version of the Lease that has stood for longer than its holder may be silent.
+    /// Acquires or renews the Lease. Takes it over if it is still at `stale_version`, a version that has gone unrenewed for too long.
     pub async fn take_hold(&self, namespace: &str, set: &str, by: Holder<'_>, dead: Option<&str>) -> Result<Hand, WriteError> {
         if !self.lacks(HOLD, namespace).is_empty() {
             return Ok(Hand::Unknown);
@@ -66,18 +68,18 @@ impl Cluster {
         match written {
             Ok(_) => Ok(Hand::Ours),
             Err(WriteError::Refused { .. }) => Ok(Hand::Unknown),
-            // Somebody was quicker.
+            // Another writer won the race.
             Err(WriteError::Conflict { .. } | WriteError::Gone { .. }) => Ok(Hand::Free),
             Err(error) => Err(error),
         }
     }
 
-    /// Renews it where it is still held by this one, and says whose it is.
+    /// Renews the Lease if `holder` still has it, and returns its state.
     pub async fn keep_hold(&self, namespace: &str, set: &str, by: Holder<'_>) -> Result<Hand, WriteError> {
         self.rewrite(namespace, set, by.id, Some(by)).await
     }
 
-    /// Leaves it to others.
+    /// Releases the Lease if `id` still holds it.
     pub async fn leave_hold(&self, namespace: &str, set: &str, id: &str) -> Result<Hand, WriteError> {
         self.rewrite(namespace, set, id, None).await
     }
@@ -105,7 +107,7 @@ impl Cluster {
         }
     }
 
-    /// It goes with its StatefulSet.
+    /// Builds a Lease that is garbage-collected with its StatefulSet.
     fn new_lease(&self, namespace: &str, set: &str, by: Holder<'_>) -> Lease {
         let uid = self.objects.stateful_sets.find(namespace, set).and_then(|set| set.metadata.uid.clone());
         let owner =
@@ -115,7 +117,6 @@ impl Cluster {
     }
 }
 
-/// What the Lease beside a StatefulSet is called.
 pub fn lease_of(set: &str) -> String {
     format!("menagerie-{set}")
 }
@@ -124,7 +125,7 @@ fn params() -> PostParams {
     PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() }
 }
 
-/// Whose the Lease is, in the eyes of this one.
+/// Returns the Lease's state from the point of view of `id`.
 fn hand_of(lease: &Lease, id: &str) -> Hand {
     match lease.spec.as_ref().and_then(|spec| spec.holder_identity.as_deref()).unwrap_or_default() {
         "" => Hand::Free,
@@ -133,7 +134,7 @@ fn hand_of(lease: &Lease, id: &str) -> Hand {
     }
 }
 
-/// The same Lease, held from now on by this one, or by nobody.
+/// Assigns the Lease to `holder`, or releases it for `None`.
 fn held(lease: Lease, by: Option<Holder<'_>>) -> Lease {
     let before = lease.spec.unwrap_or_default();
     let Some(by) = by else { return Lease { spec: Some(LeaseSpec { holder_identity: None, ..before }), ..lease } };

@@ -1,5 +1,5 @@
-//! The image that members run: written into a StatefulSet of our own layout, or told to pravega's operator, guarded by the resource version that
-//! was seen. Nothing else of either object is touched.
+//! Sets the members' image in a Menagerie-managed StatefulSet or a pravega resource, with the resource version as a precondition. Unrelated
+//! fields are left unchanged.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
@@ -16,32 +16,32 @@ use serde_json::{Value, json};
 use super::{WriteError, within};
 use crate::{Cluster, mark};
 
-/// The container of our own bundle.
+/// The name of the ZooKeeper container in Menagerie's bundle.
 const CONTAINER: &str = "zookeeper";
-/// With it Kubernetes replaces no pod by itself: followers first and the leader last is an order that it does not know. (A `partition` does not
-/// keep it from that: a pod below it that is deleted comes back with the old template.)
+/// The update strategy that leaves pod replacement to Menagerie, since Kubernetes can't restart followers first and the leader last. A
+/// `partition` wouldn't work: a deleted pod below it comes back with the old template.
 const ON_DELETE: &str = "OnDelete";
 
-/// Where an image stands.
+/// The object that declares an ensemble's image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ImagePlace {
-    /// In the template of a StatefulSet of this name.
+    /// The StatefulSet with this name.
     StatefulSet(String),
-    /// In pravega's `ZookeeperCluster` of this name.
+    /// The pravega `ZookeeperCluster` with this name.
     Pravega(String),
 }
 
-/// What an object says of its image, as asked just now.
+/// The state of an image change, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenImage {
     pub uid: String,
     pub resource_version: String,
-    /// Whether nothing is left to write.
+    /// Whether the object already has the change.
     pub is_written: bool,
 }
 
 impl ImagePlace {
-    /// Where the image of an ensemble stands, if it is the panel's to change.
+    /// Returns `None` if Menagerie can't change this ensemble's image.
     pub fn of(observed: &ObservedEnsemble) -> Option<Self> {
         match (observed.driver, observed.layout, &observed.size) {
             (DriverKind::Pravega, _, Some(size)) => Some(ImagePlace::Pravega(size.name.clone())),
@@ -50,7 +50,7 @@ impl ImagePlace {
         }
     }
 
-    /// Kind and name, for people.
+    /// Formats the kind and name for display.
     pub fn object(&self) -> String {
         match self {
             ImagePlace::StatefulSet(name) => format!("StatefulSet {name}"),
@@ -60,7 +60,7 @@ impl ImagePlace {
 }
 
 impl Cluster {
-    /// Whether an object names the image already; `None` where there is no such object.
+    /// Checks whether the object already declares `image`. Returns `None` if it doesn't exist.
     pub async fn image_at(&self, namespace: &str, place: &ImagePlace, image: &str) -> Result<Option<SeenImage>, WriteError> {
         let seen = |meta: kube::core::ObjectMeta, is_written| SeenImage {
             uid: meta.uid.unwrap_or_default(),
@@ -86,7 +86,7 @@ impl Cluster {
         }
     }
 
-    /// Writes the image, if the object is still the version that was seen.
+    /// Sets the image if the resource version still matches.
     pub async fn set_image(
         &self,
         namespace: &str,
@@ -100,7 +100,7 @@ impl Cluster {
             ImagePlace::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
                 let patch = of_stateful_set(image, version, seen);
-                // By the strategy of its kind, so that the container is found by its name: a plain merge would put one container in place of all.
+                // A strategic merge patch matches the container by name. A plain merge patch would replace the entire list.
                 within(place.object(), sets.patch_metadata(name, &params, &Patch::Strategic(&patch))).await.map(|_| ())
             }
             ImagePlace::Pravega(name) => {
@@ -116,7 +116,7 @@ fn of_stateful_set(image: &str, version: &str, seen: &str) -> Value {
     json!({
         "metadata": {"resourceVersion": seen, "labels": {"app.kubernetes.io/version": version}},
         "spec": {
-            // What belongs to the other strategy has to go, or the API server refuses this one.
+            // The API server rejects `OnDelete` while `rollingUpdate` is set.
             "updateStrategy": {"type": ON_DELETE, "rollingUpdate": null},
             "template": {"spec": {"containers": [{"name": CONTAINER, "image": image}]}},
         },

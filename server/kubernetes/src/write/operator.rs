@@ -1,5 +1,5 @@
-//! MiddlewareOperators of OpenSaola: made, asked to take another package, given their own fields back, deleted. Whatever is written over is the version
-//! that was seen.
+//! Creates, updates and deletes OpenSaola's MiddlewareOperators, and restores their overrides after an update. Every patch has the resource
+//! version as a precondition.
 
 use std::collections::BTreeMap;
 
@@ -19,24 +19,23 @@ use crate::{
     platform::{COMPONENT, NAME, UPDATE, VERSION},
 };
 
-/// The container of the baseline goes by its template: a list is laid over another by name, before templates are carried out.
+/// The container's unrendered name in the baseline. OpenSaola merges lists by name before it renders templates.
 const CONTAINER: &str = "{{ .Globe.Name }}";
 
-/// An operator as asked just now, with its own fields as they are: not to be kept, and not to be shown as they are.
+/// An operator just fetched from the API server. Its overrides aren't redacted, so don't store or display them as they are.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SeenOperator {
     pub uid: String,
     pub resource_version: String,
-    /// `spec.deployment`, where there is anything in it.
+    /// `spec.deployment`, unless it is empty.
     pub deployment: Option<Value>,
-    /// What an upgrade took away and nobody has written back.
+    /// A copy of `spec.deployment` from before an upgrade, if it hasn't been restored yet.
     pub kept: Option<Value>,
-    /// A version that was asked for and is not taken in.
+    /// A version that has been requested but not applied.
     pub asked: Option<String>,
 }
 
 impl Cluster {
-    /// The operator of that name.
     pub async fn find_operator(&self, namespace: &str, name: &str) -> Result<Option<SeenOperator>, WriteError> {
         let found = within(title(name), self.operators_api(namespace).get_opt(name)).await?;
         Ok(found.map(|found| {
@@ -51,7 +50,7 @@ impl Cluster {
         }))
     }
 
-    /// Makes an operator of the enabled package.
+    /// Creates an operator from the enabled package.
     pub async fn create_operator(&self, spec: &OperatorSpec, package: &Enabled) -> Result<(), WriteError> {
         let object: DynamicObject = serde_json::from_value(made(spec, package))
             .map_err(|error| WriteError::of(title(&spec.name), kube::Error::SerdeError(error)))?;
@@ -59,7 +58,7 @@ impl Cluster {
         within(title(&spec.name), self.operators_api(&spec.namespace).create(&params, &object)).await.map(drop)
     }
 
-    /// Asks the platform to give it another version of the package. A copy of its own fields stands beside that, as the platform takes them away.
+    /// Requests another package version. Saves `spec.deployment` in an annotation, because OpenSaola drops it during the update.
     pub async fn ask_operator_update(&self, namespace: &str, name: &str, version: &str, seen: &SeenOperator) -> Result<(), WriteError> {
         let kept = seen.deployment.as_ref().map(Value::to_string);
         let annotations = json!({UPDATE: version, KEPT_FIELDS: kept});
@@ -67,7 +66,7 @@ impl Cluster {
             .await
     }
 
-    /// Ends an update: what was asked for is taken off, if it still stands there, and its own fields are written as they were.
+    /// Removes the update request, if it is still present, and restores the saved `spec.deployment`.
     pub async fn end_operator_update(&self, namespace: &str, name: &str, seen: &SeenOperator) -> Result<(), WriteError> {
         let meta = json!({"resourceVersion": seen.resource_version, "annotations": {UPDATE: null, KEPT_FIELDS: null}});
         let patch = match &seen.kept {
@@ -77,7 +76,7 @@ impl Cluster {
         self.patch_operator(namespace, name, patch).await
     }
 
-    /// Deletes the operator with this uid. The platform takes away what came of it, but for the definition.
+    /// Deletes the operator if it has this UID. OpenSaola removes everything created for it except the CRD.
     pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &str) -> Result<Deleted, WriteError> {
         delete_seen(&self.operators_api(namespace), title(name), name, uid, false, None).await
     }
@@ -93,7 +92,7 @@ impl Cluster {
     }
 }
 
-/// The object. Its labels are how the platform finds the package; nothing is left to a default that is known to be bad.
+/// Builds the resource. OpenSaola finds the package by the labels. Fields whose defaults are known to be bad are set explicitly.
 fn made(spec: &OperatorSpec, package: &Enabled) -> Value {
     let baseline = spec.topology.baseline();
     let mut object = json!({

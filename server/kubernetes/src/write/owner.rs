@@ -1,4 +1,4 @@
-//! The one number that is written to an operator's object, guarded by the resource version that was seen. Everything else in it stays its own.
+//! Sets the member count in an operator's custom resource, with the resource version as a precondition. No other field is changed.
 
 use kube::{
     Api,
@@ -14,7 +14,7 @@ use crate::{
     mark,
 };
 
-/// An operator's object as asked just now.
+/// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenSize {
     pub uid: String,
@@ -23,7 +23,7 @@ pub struct SeenSize {
 }
 
 impl Cluster {
-    /// The present number of an operator's object; `None` where there is no such object.
+    /// Fetches the declared member count. Returns `None` if the resource doesn't exist.
     pub async fn owner_size(&self, namespace: &str, size: &OwnerSize) -> Result<Option<SeenSize>, WriteError> {
         let found = within(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
         Ok(found.map(|object| SeenSize {
@@ -38,7 +38,7 @@ impl Cluster {
         }))
     }
 
-    /// Writes the number, if the object is still the version that was seen.
+    /// Sets the member count if the resource version still matches.
     pub async fn set_owner_size(
         &self,
         namespace: &str,
@@ -64,7 +64,7 @@ impl Cluster {
     }
 }
 
-/// `{"spec": {"replicas": 5}}` from the keys and the value.
+/// Wraps a value in one object per key, as in `{"spec": {"replicas": 5}}`.
 fn nested(path: &[String], value: Value) -> Value {
     path.iter().rev().fold(value, |value, key| json!({key: value}))
 }

@@ -1,4 +1,4 @@
-//! Packages of OpenSaola: a Secret is all it takes, and annotations on it ask for the rest. What is in a Secret is written once and never read.
+//! Writes OpenSaola packages. A package is a Secret, whose annotations request everything else. Its data is written once and never read.
 
 use std::collections::BTreeMap;
 
@@ -16,17 +16,17 @@ use crate::{
     platform::{PROJECT, UPDATE, is_package},
 };
 
-/// A package's Secret as asked just now.
+/// The metadata of a package's Secret, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenPackage {
     pub uid: String,
     pub resource_version: String,
-    /// Why the platform did not take it away, in its own words.
+    /// OpenSaola's message if uninstalling failed.
     pub uninstall_error: Option<String>,
 }
 
 impl Cluster {
-    /// The Secret of a package, without what is in it; `None` where there is none of that name that is a package.
+    /// Fetches the metadata of a package's Secret. Returns `None` if the Secret doesn't exist or isn't a package.
     pub async fn find_package(&self, name: &str) -> Result<Option<SeenPackage>, WriteError> {
         let found = within(title(name), self.package_secrets().get_metadata_opt(name)).await?;
         Ok(found.map(|found| found.metadata).filter(is_package).map(|meta| SeenPackage {
@@ -36,7 +36,7 @@ impl Cluster {
         }))
     }
 
-    /// Publishes a package: it is never changed afterwards, and the annotation asks the platform to install it.
+    /// Publishes a package as an immutable Secret, annotated so that OpenSaola installs it.
     pub async fn create_package(&self, check: &PackageCheck, archive: Vec<u8>) -> Result<(), WriteError> {
         let text = |pairs: &[(&str, &str)]| pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
         let labels: BTreeMap<String, String> = text(&[
@@ -62,19 +62,19 @@ impl Cluster {
         within(title(&check.name), self.package_secrets().create(&params, &secret)).await.map(drop)
     }
 
-    /// Writes annotations, if the Secret is still the version that was seen. `null` takes one away.
+    /// Patches annotations if the resource version still matches. `null` removes an annotation.
     pub async fn annotate_package(&self, name: &str, annotations: Value, seen: &str) -> Result<(), WriteError> {
         let patch = json!({"metadata": {"resourceVersion": seen, "annotations": annotations}});
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         within(title(name), self.package_secrets().patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
-    /// Deletes the Secret with this uid. The platform collects what came of it.
+    /// Deletes the Secret if it has this UID. OpenSaola removes the objects created from it.
     pub async fn delete_package(&self, name: &str, uid: &str) -> Result<Deleted, WriteError> {
         delete_seen(&self.package_secrets(), title(name), name, uid, false, None).await
     }
 
-    /// Asks the platform for another version of a `Middleware`'s package, or takes that back, if the object is still the version that was seen.
+    /// Requests another package version for a `Middleware`, or withdraws the request for `None`, if the resource version still matches.
     pub async fn ask_package_update(&self, name: &EnsembleName, version: Option<&str>, seen: &str) -> Result<(), WriteError> {
         let patch = json!({"metadata": {"resourceVersion": seen, "annotations": {UPDATE: version}}});
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };

@@ -1,5 +1,7 @@
-//! The pod template of an ensemble: read from the one object that keeps it, when somebody asks; written back only where it changes, if it is still
-//! the version that was seen. What a pod itself has is read from the pod.
+//! Reads and patches an ensemble's pod template.
+//!
+//! The template is fetched on demand from the object that declares it. A patch holds only the changed fields, with the resource version as
+//! a precondition. A running pod's values are read from the pod.
 
 mod list;
 mod patch;
@@ -22,24 +24,24 @@ use serde_json::Value;
 use super::{WriteError, within};
 use crate::{Cluster, mark};
 
-/// What the scripts of a ConfigMap read where the log's level can be told.
+/// The variable that a start script reads if it supports setting the log level.
 const LOG_LEVEL: &str = "LOG_LEVEL";
 
-/// The pod template as it stands just now.
+/// A pod template just fetched from the API server.
 pub struct SeenPodTemplate {
     pub uid: String,
     pub resource_version: String,
     pub values: PodValues,
-    /// What cannot be changed of this one ensemble's.
+    /// Fields that can't be changed for this ensemble.
     pub refused: Vec<(PodKey, Refusal)>,
-    /// Whether pods that are made now are made by it: its controller has seen it, and Kubernetes replaces none by itself where the panel shall.
+    /// Whether new pods get this template: the controller has observed it, and Kubernetes won't replace pods that Menagerie should replace.
     pub is_in_force: bool,
-    /// The whole object, for the lists that are written whole. It may hold what people hide, and goes nowhere else.
+    /// The full object, needed for lists that a patch replaces entirely. It may contain secrets, so it stays private.
     body: Value,
 }
 
 impl Cluster {
-    /// The pod template; `None` where there is no such object.
+    /// Fetches the pod template. Returns `None` if the object doesn't exist.
     pub async fn pod_template(&self, namespace: &str, object: &PodObject) -> Result<Option<SeenPodTemplate>, WriteError> {
         if object.home == PodHome::StatefulSet {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
@@ -53,7 +55,7 @@ impl Cluster {
         Ok(found.map(|found| seen(object, found.metadata, found.data, true, Vec::new())))
     }
 
-    /// Writes what changes, if the object is still the version that was seen.
+    /// Applies the changes if the resource version still matches.
     pub async fn write_pod_template(
         &self,
         namespace: &str,
@@ -67,27 +69,27 @@ impl Cluster {
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         if object.home == PodHome::StatefulSet {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            // By the strategy of its kind, so that container and variables are found by their names.
+            // A strategic merge patch matches containers and variables by name.
             return within(object.title(), sets.patch_metadata(&object.name, &params, &Patch::Strategic(&patch))).await.map(|_| ());
         }
         let api = self.keepers_of_pods(namespace, object.home);
         within(object.title(), api.patch_metadata(&object.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
-    /// What the pod with this uid has itself; `None` where there is none such.
+    /// Fetches the actual values of the pod with this UID. Returns `None` if it doesn't exist.
     pub async fn pod_values(&self, namespace: &str, object: &PodObject, (pod, uid): (&str, &str)) -> Result<Option<PodValues>, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let found = within(format!("Pod {pod}"), pods.get_opt(pod)).await?;
         let found = found.filter(|found| found.metadata.uid.as_deref() == Some(uid));
         Ok(found.map(|found| {
             let mut values = read::values(object, &serde_json::to_value(found).unwrap_or_default());
-            // Of a template without any an operator makes something; a pod without any has none.
+            // In a template, no anti-affinity means the operator's default. In a pod, it means none.
             values.entry(PodKey::AntiAffinity).or_insert_with(|| AntiAffinity::Off.key().to_owned());
             values
         }))
     }
 
-    /// The log's level can be told only where the settings of the log read it.
+    /// Returns the fields that can't be changed. The log level can be set only if the start script reads it.
     async fn refused(&self, namespace: &str, stateful_set: &str) -> Result<Vec<(PodKey, Refusal)>, WriteError> {
         let name = format!("{stateful_set}-start");
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
@@ -108,17 +110,17 @@ impl Cluster {
     }
 }
 
-/// What an object with this `spec` declares of its pods.
+/// Returns the pod values that an object with this `spec` declares.
 pub(crate) fn kept(object: &PodObject, spec: &Value) -> PodValues {
     read::values(object, &read::template(object, spec))
 }
 
-/// What the template of a StatefulSet has, in the words of the object that declares it.
+/// Returns the pod values of a StatefulSet's template, in the terms of the object that declares it.
 pub(crate) fn made(object: &PodObject, template: &Value) -> PodValues {
     read::values(object, template)
 }
 
-/// The body of a new object with these fields of its pod template.
+/// Applies pod template changes to the body of a new object.
 pub(crate) fn laid_upon(mut body: Value, object: &PodObject, changes: &[PodChange]) -> Value {
     if !changes.is_empty() {
         let patch = patch::of(object, &body, changes);

@@ -1,5 +1,5 @@
-//! Putting the status of pravega's `ZookeeperCluster` right, after an upgrade that came to nothing and where data is taken over. The operator itself never does: once it has said
-//! `UpgradeFailed` it acts on nothing any more.
+//! Repairs the status of pravega's `ZookeeperCluster` after a failed upgrade, or when existing data is adopted. The operator never recovers
+//! by itself: after `UpgradeFailed` it stops reconciling.
 
 use kube::api::{Patch, PatchParams};
 use menagerie_model::ensemble::driver::DriverKind;
@@ -8,21 +8,21 @@ use serde_json::{Value, json};
 use super::{WriteError, within};
 use crate::{Cluster, mark};
 
-/// What keeps the operator from acting, while it is `True`.
+/// Conditions that block the operator while they are `True`.
 const CONDITIONS: [&str; 2] = ["Error", "Upgrading"];
 
-/// What the operator's object says of its upgrade, as asked just now.
+/// A resource's upgrade status, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SeenUpgrade {
     pub uid: String,
     pub resource_version: String,
-    /// Whether it says that one has failed, or is under way.
+    /// Whether an upgrade has failed or is in progress.
     pub hangs: bool,
     conditions: Value,
 }
 
 impl Cluster {
-    /// What the object says; `None` where there is no such object.
+    /// Fetches the upgrade status. Returns `None` if the resource doesn't exist.
     pub async fn upgrade_at(&self, namespace: &str, cluster: &str) -> Result<Option<SeenUpgrade>, WriteError> {
         let api = self.owners_api(namespace, DriverKind::Pravega);
         let found = within(title(cluster), api.get_opt(cluster)).await?;
@@ -37,8 +37,10 @@ impl Cluster {
         }))
     }
 
-    /// Says that the znode is there which the operator makes for a new ensemble; false where there is no such object yet. Where the data of an earlier one is taken
-    /// over it is, and the operator would fail at it each time, and act on nothing.
+    /// Sets `status.metaRootCreated`. Returns `false` if the resource doesn't exist yet.
+    ///
+    /// Adopted data already contains the operator's metadata znode. Without the flag, the operator would keep failing to create it and
+    /// reconcile nothing.
     pub async fn note_root(&self, namespace: &str, cluster: &str) -> Result<bool, WriteError> {
         let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         let api = self.owners_api(namespace, DriverKind::Pravega);
@@ -50,7 +52,7 @@ impl Cluster {
         }
     }
 
-    /// Says that no upgrade is under way and none has failed, if the object is still the version that was seen.
+    /// Clears the failed or running upgrade from the status if the resource version still matches.
     pub async fn clear_upgrade(&self, namespace: &str, cluster: &str, seen: &SeenUpgrade, dry_run: bool) -> Result<(), WriteError> {
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         let patch = cleared(seen);
@@ -71,7 +73,7 @@ fn hangs(conditions: &Value) -> bool {
     conditions.as_array().into_iter().flatten().any(is_one)
 }
 
-/// A merge puts one list in place of another, so all conditions are written as they were seen, but for these.
+/// Builds the patch that resets the blocking conditions. It repeats the others, because a merge patch replaces the entire list.
 fn cleared(seen: &SeenUpgrade) -> Value {
     let mut conditions = seen.conditions.clone();
     for condition in conditions.as_array_mut().into_iter().flatten().filter(|condition| is_one(condition)) {

@@ -1,4 +1,4 @@
-//! Taking away what is left of a member that is lost: its claim, and its pod, which on a node that is gone ends for nobody unless it is told not to wait.
+//! Removes the remains of a lost member. A pod on a lost node never finishes terminating unless it is force-deleted.
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::{
@@ -9,11 +9,11 @@ use kube::{
 use super::{Deleted, WriteError, within};
 use crate::Cluster;
 
-/// Kubernetes puts it on a node of which it has not heard for a while.
+/// The taint that Kubernetes adds to a node that has stopped reporting.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
 impl Cluster {
-    /// Whether a node is gone or out of reach; `None` where nodes are not seen.
+    /// Returns whether a node is deleted or unreachable, or `None` if the node watch isn't working.
     pub fn node_is_lost(&self, node: &str) -> Option<bool> {
         let watched = self.objects.nodes.condition();
         let is_lost = || {
@@ -23,7 +23,7 @@ impl Cluster {
         (watched.ready && watched.failing_since.is_none()).then(is_lost)
     }
 
-    /// Deletes the pod with this uid; with `now` nobody is waited for who would say that its containers have ended.
+    /// Deletes the pod if it has this UID. With `force`, doesn't wait for the kubelet to confirm that the containers have stopped.
     pub async fn end_pod(&self, namespace: &str, pod: &str, uid: &str, now: bool) -> Result<Deleted, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
@@ -31,7 +31,7 @@ impl Cluster {
         match within(format!("Pod {pod}"), pods.delete(pod, &params)).await {
             Ok(_) => Ok(Deleted::Marked),
             Err(WriteError::Gone { .. }) => Ok(Deleted::Absent),
-            // The only precondition is the uid.
+            // The UID is the only precondition.
             Err(WriteError::Conflict { .. }) => Ok(Deleted::Another),
             Err(error) => Err(error),
         }

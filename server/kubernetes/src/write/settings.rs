@@ -1,5 +1,7 @@
-//! The settings of an ensemble: read from the one object that keeps them, when somebody asks; written back only where they change, if it is
-//! still the version that was seen. A ConfigMap is only touched where this panel made it.
+//! Reads and patches an ensemble's settings.
+//!
+//! They are fetched on demand from the object that declares them. A patch changes only the given settings, with the resource version as a
+//! precondition. A ConfigMap is changed only if Menagerie created it.
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::ConfigMap};
 use kube::{
@@ -19,21 +21,21 @@ use crate::{
     flags, mark,
 };
 
-/// The key of a ConfigMap under which members find their settings.
+/// The ConfigMap key that holds the members' settings.
 const ZOO_CFG: &str = "zoo.cfg";
 
-/// The settings as they stand just now.
+/// Settings just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenSettings {
     pub uid: String,
     pub resource_version: String,
     pub values: Values,
-    /// The whole text, where it is one.
+    /// The full `zoo.cfg` if the source is a ConfigMap, and otherwise empty.
     text: String,
 }
 
 impl Cluster {
-    /// The settings; `None` where there is no such object, or where somebody else made it.
+    /// Fetches the settings. Returns `None` if the object doesn't exist, or is a ConfigMap that Menagerie didn't create.
     pub async fn settings(&self, namespace: &str, object: &SettingsObject) -> Result<Option<SeenSettings>, WriteError> {
         if object.home == SettingsHome::ConfigMap {
             let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_ours(&map.metadata));
@@ -56,21 +58,21 @@ impl Cluster {
         }))
     }
 
-    /// What the ConfigMap that members read sets; `None` where there is none.
+    /// Fetches the settings in the ConfigMap that members read. Returns `None` if it doesn't exist.
     pub async fn settings_to_read(&self, namespace: &str, object: &SettingsObject) -> Result<Option<Values>, WriteError> {
         let found = self.config_map(namespace, &object.config_map).await?;
         Ok(found.and_then(|map| map.data?.remove(ZOO_CFG)).map(|text| zoo_cfg::read(&text)))
     }
 
-    /// Whether members of ours are told to leave a command on by which the AdminServer copies or replaces the whole database; `None` where this panel made no
-    /// such ConfigMap.
+    /// Checks whether `zoo.cfg` leaves the AdminServer's snapshot or restore command enabled; these copy or replace the entire database.
+    /// Returns `None` if Menagerie created no such ConfigMap.
     pub async fn leaves_copies_open(&self, namespace: &str, object: &SettingsObject) -> Result<Option<bool>, WriteError> {
         let found = self.config_map(namespace, &object.config_map).await?.filter(|map| mark::is_ours(&map.metadata));
         let text = found.map(|map| map.data.unwrap_or_default().remove(ZOO_CFG).unwrap_or_default());
         Ok(text.map(|text| are_copies_open(&text)))
     }
 
-    /// Writes what changes, if the object is still the version that was seen.
+    /// Applies the changes if the resource version still matches.
     pub async fn write_settings(
         &self,
         namespace: &str,
@@ -92,7 +94,7 @@ impl Cluster {
         }
     }
 
-    /// Notes the moment on the object that a person declares: whoever started before has read what was there before.
+    /// Records the time of the write on the topmost resource. Members that started earlier still have the old settings.
     pub async fn note_settings(
         &self,
         namespace: &str,
@@ -128,7 +130,7 @@ fn are_copies_open(zoo_cfg: &str) -> bool {
     !flags::are_copies_off(lines.iter().filter_map(|line| flags::setting(line)))
 }
 
-/// What an operator's object sets: numbers, words, or either as text.
+/// Reads the settings in a custom resource, where values may be numbers, booleans or strings.
 fn fields(home: SettingsHome, object: &Value) -> Values {
     let config = home.path().iter().try_fold(object, |value, key| value.get(key));
     let value = |key: SettingKey| {
@@ -139,7 +141,8 @@ fn fields(home: SettingsHome, object: &Value) -> Values {
     SettingKey::ALL.into_iter().filter_map(value).collect()
 }
 
-/// The patch that changes nothing else. An operator takes numbers and truths as such; what is none was refused when it was typed.
+/// Builds a patch with only these changes. Operators need JSON numbers and booleans; input validation has already rejected values that
+/// don't parse.
 fn patch(home: SettingsHome, text: &str, changes: &[SettingChange]) -> Value {
     let leaf = match home {
         SettingsHome::ConfigMap => {

@@ -1,5 +1,5 @@
-//! The two orders that stop an ensemble and start it again, guarded by the resource version that was seen: a StatefulSet of our own layout wants
-//! nobody and keeps the note of how many it had; Stackable's object has a word for it.
+//! Stops and starts an ensemble, with the resource version as a precondition. A Menagerie-managed StatefulSet is scaled to zero and
+//! annotated with its previous size. Stackable's resource has a `stopped` flag.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
@@ -16,36 +16,36 @@ use serde_json::{Value, json};
 use super::{WriteError, within};
 use crate::{Cluster, mark};
 
-/// Where the order stands.
+/// The object to patch in order to stop or start an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StopPlace {
-    /// In the number of a StatefulSet of this name.
+    /// The StatefulSet with this name.
     StatefulSet(String),
-    /// In Stackable's `ZookeeperCluster` of this name.
+    /// The Stackable `ZookeeperCluster` with this name.
     Stackable(String),
 }
 
-/// What is to be so.
+/// A command to stop or start an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StopOrder {
-    /// Nobody is wanted; so many were, and who said so when is noted beside the number.
+    /// Scales to zero, and records the member count, the time and the user.
     Stop { members: u16, at: Timestamp, by: String },
-    /// So many are wanted again.
+    /// Scales back up to `members`.
     Start { members: u16 },
 }
 
-/// What an object says of it, as asked just now.
+/// An object's stopped state, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenStop {
     pub uid: String,
     pub resource_version: String,
-    /// Members that a StatefulSet wants; `None` where the operator's object has a word instead.
+    /// The StatefulSet's replicas, or `None` for a custom resource, which has a flag instead.
     pub replicas: Option<u16>,
     pub is_stopped: bool,
 }
 
 impl StopPlace {
-    /// Where an ensemble is told to stop, if it can be told.
+    /// Returns `None` if this ensemble can't be stopped.
     pub fn of(observed: &ObservedEnsemble) -> Option<Self> {
         match (observed.driver, observed.layout, &observed.size) {
             (DriverKind::Stackable, _, Some(size)) => Some(StopPlace::Stackable(size.name.clone())),
@@ -54,7 +54,7 @@ impl StopPlace {
         }
     }
 
-    /// Kind and name, for people.
+    /// Formats the kind and name for display.
     pub fn object(&self) -> String {
         match self {
             StopPlace::StatefulSet(name) => format!("StatefulSet {name}"),
@@ -64,7 +64,7 @@ impl StopPlace {
 }
 
 impl Cluster {
-    /// Whether an object says that nobody is wanted; `None` where there is no such object.
+    /// Fetches the stopped state. Returns `None` if the object doesn't exist.
     pub async fn stop_at(&self, namespace: &str, place: &StopPlace) -> Result<Option<SeenStop>, WriteError> {
         match place {
             StopPlace::StatefulSet(name) => Ok(self.replicas_of(namespace, name).await?.map(|seen| SeenStop {
@@ -85,7 +85,7 @@ impl Cluster {
         }
     }
 
-    /// Writes the order, if the object is still the version that was seen.
+    /// Applies the command if the resource version still matches.
     pub async fn set_stop(
         &self,
         namespace: &str,
@@ -112,7 +112,7 @@ impl Cluster {
     }
 }
 
-/// The number, with the note that a start needs: both in one write, or a stop without its note could be left behind.
+/// Sets the replicas and annotations in one patch, so that a stopped ensemble always has the member count needed to start it.
 fn numbered(order: &StopOrder) -> Value {
     let note = |members: Value, at: Value, by: Value| json!({mark::STOPPED_MEMBERS: members, mark::STOPPED_AT: at, mark::STOPPED_BY: by});
     match order {

@@ -1,5 +1,5 @@
-//! Earlier templates of a StatefulSet, as its controller keeps them in ControllerRevisions: which one was before, what is different in it, and writing it
-//! back whole, as `kubectl rollout undo` does. Beside that the notes by which template and settings members have served.
+//! Finds, compares and restores earlier templates of a StatefulSet from its ControllerRevisions, as `kubectl rollout undo` does. Also
+//! writes the annotations that record the last known good template and settings.
 
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::{
@@ -16,17 +16,18 @@ use serde_json::{Value, json};
 use super::{WriteError, within};
 use crate::{Cluster, differing::differing, manifest::resource, mark};
 
-/// An earlier template.
+/// The pod template of an earlier revision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EarlierTemplate {
-    /// The name of its revision.
+    /// The name of the ControllerRevision.
     pub revision: String,
-    /// What is different in it from the newest.
+    /// The differences from the newest template.
     pub lines: Vec<DiffLine>,
 }
 
 impl Cluster {
-    /// The template of that revision, or, where none is named, the one before the newest; `None` where it is not kept.
+    /// Fetches the template of the `target` revision, by default the one before the newest. Returns `None` if the revision no longer
+    /// exists.
     pub async fn earlier_template(&self, namespace: &str, set: &str, wanted: Option<&str>) -> Result<Option<EarlierTemplate>, WriteError> {
         let Some(found) = self.revisions(namespace, set).await? else { return Ok(None) };
         let newest = found.all.iter().find(|revision| name(revision) == found.newest.as_deref());
@@ -41,7 +42,7 @@ impl Cluster {
         }))
     }
 
-    /// Writes the template of that revision back, if the StatefulSet is still the version that was seen.
+    /// Restores a revision's template if the resource version still matches.
     pub async fn put_template_back(&self, namespace: &str, set: &str, revision: &str, seen: &str, dry_run: bool) -> Result<(), WriteError> {
         let title = format!("StatefulSet {set}");
         let found = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::Gone { object: title.clone() })?;
@@ -55,7 +56,7 @@ impl Cluster {
         within(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch))).await.map(|_| ())
     }
 
-    /// Notes on the object that a person declares by what its members serve.
+    /// Records on the topmost resource the configuration with which the members are serving.
     pub async fn note_served(&self, namespace: &str, object: &ObjectRef, news: &News) -> Result<(), WriteError> {
         let mut notes = serde_json::Map::new();
         notes.extend(news.revision.iter().map(|revision| (mark::SERVED_REVISION.to_owned(), json!(revision))));
@@ -63,13 +64,13 @@ impl Cluster {
         self.annotate(namespace, object, Value::Object(notes)).await
     }
 
-    /// Notes there which settings are written by which nobody has served yet, with their values of before.
+    /// Records unverified setting changes, with their previous values, on the topmost resource.
     pub async fn note_settings_before(&self, namespace: &str, object: &ObjectRef, changes: &[SettingChange]) -> Result<(), WriteError> {
         let note = serde_json::to_string(changes).unwrap_or_default();
         self.annotate(namespace, object, json!({mark::SETTINGS_BEFORE: note})).await
     }
 
-    /// Takes the notes of a StatefulSet away that say that settings were written.
+    /// Removes the annotations that record a settings change from a StatefulSet.
     pub async fn forget_settings(&self, namespace: &str, set: &str) -> Result<(), WriteError> {
         let object = ObjectRef { api_version: "apps/v1".into(), kind: "StatefulSet".into(), name: set.to_owned() };
         self.annotate(namespace, &object, json!({mark::SETTINGS_WRITTEN: null, mark::SETTINGS_BEFORE: null})).await
@@ -111,7 +112,8 @@ fn template(revision: &ControllerRevision) -> Option<&Value> {
     revision.data.as_ref()?.0.pointer("/spec/template")
 }
 
-/// The controller keeps a template as the very patch that brings it back. The label beside it names the version of its image.
+/// Completes a ControllerRevision's data, which is already the patch that restores its template, with the precondition and the image's
+/// version label.
 fn written_back(mut patch: Value, seen: &str) -> Value {
     let containers = patch.pointer("/spec/template/spec/containers").and_then(Value::as_array);
     let server = containers.and_then(|all| all.iter().find(|container| container["name"] == "zookeeper"));
@@ -132,7 +134,7 @@ fn is_label(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
-/// What one template has otherwise than the other, field by field.
+/// Compares two templates field by field.
 fn differences(newest: Option<&Value>, earlier: &Value) -> Vec<DiffLine> {
     differing(newest.unwrap_or(&Value::Null), earlier, |name| format!(".{name}"))
 }

@@ -1,5 +1,7 @@
-//! What has whoever runs an ensemble restart its members, each written once: the operation's id stands in it, so that an engine that comes after
-//! another knows what was done. And how it is taken back where nobody acts on it.
+//! Triggers that make an ensemble's owner restart its members.
+//!
+//! A trigger is written once and identifies its operation, so an engine that takes over can tell what has been done. It can be withdrawn if
+//! no operator reacts.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
@@ -20,35 +22,35 @@ use crate::{
     mark,
 };
 
-/// As `kubectl rollout restart` writes it.
+/// The annotation that `kubectl rollout restart` writes.
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
-/// What the platform's action leaves on the cluster beneath.
+/// Annotations that OpenSaola's action leaves on the `ZookeeperCluster`.
 const LOCK: &str = "middleware.maintenance.lock";
 const STEP: &str = "middleware.maintenance.step";
 const GRACEFUL: &str = "graceful-restart";
-/// The action of the package.
+/// The baseline of the package's restart action.
 const BASELINE: &str = "zookeeper-restart";
 
-/// By which operation, and when that was asked for.
+/// The operation that requested a restart, and the time of the request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestartOrder {
     pub id: String,
     pub at: Timestamp,
 }
 
-/// The object that is told, as asked just now.
+/// The state of a trigger's target, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenTrigger {
     pub uid: String,
     pub resource_version: String,
-    /// Whether this operation has written it before.
+    /// Whether this operation has already written the trigger.
     pub is_written: bool,
-    /// Labels that an action has to have, or nothing is done: successfully.
+    /// Labels that an action needs. Without them it does nothing but still reports success.
     labels: Value,
 }
 
 impl Cluster {
-    /// What the object says of the trigger; `None` where there is no such object.
+    /// Fetches the trigger's state. Returns `None` if the object doesn't exist.
     pub async fn trigger_at(
         &self,
         namespace: &str,
@@ -77,7 +79,7 @@ impl Cluster {
         Ok(Some(seen(told.metadata, is_written)))
     }
 
-    /// Writes it, if the object is still the version that was seen; an action is made, which changes no object.
+    /// Writes the trigger if the resource version still matches. An action is a new object, so it has no precondition.
     pub async fn set_trigger(
         &self,
         namespace: &str,
@@ -100,7 +102,7 @@ impl Cluster {
         within(object, self.owners_api(namespace, driver(trigger)).patch_metadata(name, &params, &patch)).await.map(|_| ())
     }
 
-    /// What the platform says of the action that this operation made: its sentence, where it could not carry it out.
+    /// Fetches OpenSaola's message if this operation's action has failed.
     pub async fn action_refused(
         &self,
         namespace: &str,
@@ -113,7 +115,7 @@ impl Cluster {
         Ok(found.and_then(|action| refused(&action.data["status"])))
     }
 
-    /// Removes what was written for nothing, and names it; nothing where somebody has taken it away already.
+    /// Removes a trigger that had no effect, and returns the removed fields. Returns none if it is already gone.
     pub async fn take_trigger_back(
         &self,
         namespace: &str,
@@ -121,7 +123,7 @@ impl Cluster {
         order: &RestartOrder,
     ) -> Result<Vec<String>, WriteError> {
         let (object, name) = match trigger {
-            // The API server has it, and Kubernetes' own controller acts on it as soon as it can: that is no trigger that lies about.
+            // The StatefulSet controller acts on this as soon as it can, so the trigger never lingers.
             RestartTrigger::Template { .. } => return Ok(Vec::new()),
             RestartTrigger::Action { cluster, .. } => (format!("ZookeeperCluster {cluster}"), cluster.as_str()),
             other => (other.object(), name(other)),
@@ -146,7 +148,7 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let name = action_name(middleware, order);
         let object = format!("MiddlewareAction {name}");
-        // The platform gives the name to a shell.
+        // OpenSaola passes the name to a shell.
         if !is_plain(middleware) {
             let message = format!("“{middleware}” is not a name that may be handed on");
             return Err(WriteError::Refused { object, message });
@@ -161,7 +163,7 @@ impl Cluster {
         .map_err(|error| WriteError::Refused { object: object.clone(), message: error.to_string() })?;
         let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
         match within(object, self.actions_api(namespace).create(&params, &action)).await {
-            // Only this operation makes one of that name.
+            // Only this operation creates an action with this name.
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),
             Err(error) => Err(error),
         }
@@ -208,7 +210,10 @@ fn parameter(object: &Value) -> Option<&String> {
     }
 }
 
-/// The flag and its note are one write: an engine that finds the note need not write the flag again, which the operator takes away at once.
+/// Builds the patch that sets a trigger.
+///
+/// The flag and the annotation are written together. The operator clears the flag immediately, so the annotation tells an engine not to
+/// write it again.
 fn written(trigger: &RestartTrigger, order: &RestartOrder) -> Value {
     match trigger {
         RestartTrigger::Parameter { .. } => json!({"spec": {"parameters": {"pod": {"annotations": {mark::RESTART: order.id}}}}}),
@@ -219,7 +224,7 @@ fn written(trigger: &RestartTrigger, order: &RestartOrder) -> Value {
     }
 }
 
-/// What takes back what still stands of it, with the names of what goes.
+/// Builds the patch that removes a pending trigger, with the names of the removed fields.
 fn undone(trigger: &RestartTrigger, order: &RestartOrder, found: &DynamicObject) -> Option<(Value, Vec<&'static str>)> {
     let annotation = |key: &str| found.metadata.annotations.as_ref().and_then(|annotations| annotations.get(key));
     match trigger {
@@ -242,7 +247,7 @@ fn undone(trigger: &RestartTrigger, order: &RestartOrder, found: &DynamicObject)
     }
 }
 
-/// The truth is the condition of its step: the action's own state says `Available` also where nothing was done.
+/// Returns the message of the failed restart step. The action's own state is `Available` even if nothing was done.
 fn refused(status: &Value) -> Option<String> {
     let mut conditions = status["conditions"].as_array().into_iter().flatten();
     let failed = conditions.find(|condition| condition["type"] == "STEP-restart" && condition["status"] == "False")?;

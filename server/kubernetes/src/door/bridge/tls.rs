@@ -10,7 +10,7 @@ use tokio_rustls::TlsConnector;
 
 use crate::MemberStream;
 
-/// How TLS begins with a member, and what went wrong with it last.
+/// The TLS client configuration for a member, and the last TLS error.
 #[derive(Clone, Debug)]
 pub struct Tls {
     config: Arc<ClientConfig>,
@@ -18,18 +18,17 @@ pub struct Tls {
 }
 
 impl Tls {
-    /// Nothing went wrong yet.
     pub fn new(config: Arc<ClientConfig>) -> Self {
         Self { config, trouble: Arc::default() }
     }
 
-    /// What the two sides did not agree on.
+    /// Returns the last TLS protocol error.
     pub fn trouble(&self) -> Option<Error> {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     pub(super) async fn carry(&self, client: &mut TcpStream, member: Box<dyn MemberStream>) {
-        // Members are found by Kubernetes, not by a name.
+        // Members are located through Kubernetes, so there is no host name.
         let nobody = ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into());
         let carried = async {
             let mut member = TlsConnector::from(self.config.clone()).connect(nobody, member).await?;

@@ -1,4 +1,4 @@
-//! What a `ZookeeperCluster` declares and its operator does not do: because it does not run, or never does so.
+//! Fields of a `ZookeeperCluster` that the operator hasn't applied, because it isn't running or never applies them.
 
 use menagerie_model::ensemble::owner_trouble::{OwnerTrouble, UnheededChange};
 use serde_json::Value;
@@ -9,7 +9,7 @@ use super::super::{
     layers, stateful_set,
 };
 
-/// Keys of `zoo.cfg` that the operator writes itself, after what `additionalConfig` says (v0.2.15, `makeZkConfigString`): the last one counts.
+/// `zoo.cfg` keys that the operator writes after `additionalConfig` (v0.2.15, `makeZkConfigString`). The last value wins.
 const WRITTEN_BY_OPERATOR: [&str; 25] = [
     "4lw.commands.whitelist",
     "dataDir",
@@ -38,7 +38,8 @@ const WRITTEN_BY_OPERATOR: [&str; 25] = [
     "dynamicConfigFile",
 ];
 
-/// The image that is declared whole, or fields of the pods, where the template goes on with others.
+/// Detects an image or pod fields that haven't reached the pod template. The image is compared only if both repository and tag are
+/// declared.
 pub(super) fn template(owner: &OwnerObject, gathered: &Gathered) -> Option<OwnerTrouble> {
     let pods = || Some(layers::unheeded_pods(owner, gathered)).filter(|fields| !fields.is_empty());
     let change = image(&owner.body.spec, gathered).or_else(|| pods().map(|fields| UnheededChange::PodTemplate { fields }))?;
@@ -51,7 +52,8 @@ fn image(spec: &Value, gathered: &Gathered) -> Option<UnheededChange> {
     Some(UnheededChange::Image { declared, named })
 }
 
-/// A change of the declared size reaches neither the StatefulSet nor its claims (seen with OpenSaola and with the CR itself).
+/// Detects a changed volume size, which reaches neither the StatefulSet nor its claims (observed both through OpenSaola and on the resource
+/// itself).
 pub(super) fn volume_size(owner: &OwnerObject, gathered: &Gathered) -> Option<OwnerTrouble> {
     let declared = text(&owner.body.spec, &["persistence", "spec", "resources", "requests", "storage"])?;
     let claims = gathered.sets.iter().flat_map(|set| &set.claims);
@@ -60,7 +62,7 @@ pub(super) fn volume_size(owner: &OwnerObject, gathered: &Gathered) -> Option<Ow
     Some(OwnerTrouble::VolumeSizeIgnored { declared: declared.to_owned(), has })
 }
 
-/// The disruption budget is made once.
+/// Detects an outdated PodDisruptionBudget. The operator creates it once and never updates it.
 pub(super) fn budget(owner: &OwnerObject, gathered: &Gathered) -> Option<OwnerTrouble> {
     let declared = count(&owner.body.spec, &["maxUnavailableReplicas"])?;
     let has = gathered.beside.budget.as_ref().filter(|has| **has != declared.to_string())?;

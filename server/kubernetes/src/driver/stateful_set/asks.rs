@@ -1,5 +1,6 @@
-//! What each pod of a StatefulSet asks of a node, by its template. Requests are those of the server alone: less than all of a pod's, so that a no is
-//! certain.
+//! The scheduling requirements of a StatefulSet's pod template.
+//!
+//! Requests cover only the ZooKeeper container. They are a lower bound for the pod, so a node that can't meet them certainly doesn't fit.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +46,7 @@ fn toleration(whole: &Whole) -> Toleration {
     }
 }
 
-/// Only what must hold, and only between the pods themselves, says how many places they need.
+/// Returns the required anti-affinity among the pods themselves. No other term affects how many nodes or zones they need.
 fn apart(pod: &PodSpec, labels: &Labels) -> Option<AntiAffinity> {
     let terms = pod.affinity.as_ref()?.pod_anti_affinity.as_ref()?.required_during_scheduling_ignored_during_execution.as_ref()?;
     let own = |term: &&PodAffinityTerm| term.label_selector.as_ref().is_some_and(|selector| picks(selector, labels));

@@ -1,10 +1,11 @@
-//! What runs in a server's pod beside it. Exporters, proxies and the like serve the pod alone; a broker that shares it has clients of its own.
+//! Finds applications that share a pod with ZooKeeper. Sidecars such as exporters and proxies serve only the pod, but a broker has clients
+//! of its own.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 
 use super::Container;
 
-/// How words begin in the names of containers and images that only look after the pod.
+/// Word prefixes that identify a sidecar in a container or image name.
 const LOOKS_AFTER: [&str; 22] = [
     "agent",
     "cert",
@@ -30,7 +31,7 @@ const LOOKS_AFTER: [&str; 22] = [
     "vector",
 ];
 
-/// Containers that others may need, by name.
+/// Returns the names of the containers that are neither ZooKeeper nor sidecars.
 pub(super) fn programs(set: &StatefulSet, server: Option<&Container>) -> Vec<String> {
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
     let others =

@@ -1,29 +1,29 @@
-//! Where servers write when nobody has asked them yet: what an image's start script makes of its variables, and what operators write into their
-//! settings. Where somebody's own settings may say otherwise, nothing is said.
+//! Infers a server's data and log directories before it has been polled, from its image's start script or its operator's configuration.
+//! They stay unknown if custom configuration could override them.
 
 use menagerie_core::observed::Directories;
 use menagerie_model::{ensemble::driver::DriverKind, kubernetes::image::split};
 
 use super::{Container, layout::variable};
 
-/// The variables by which the official image, and Bitnami's, are told.
+/// The variables that set the directories in the official image and Bitnami's.
 const DATA: &str = "ZOO_DATA_DIR";
 const LOG: &str = "ZOO_DATA_LOG_DIR";
 
 /// An image whose start script is known.
 struct Image {
-    /// Whether a repository is that of the image.
+    /// Tests whether a repository name refers to this image.
     is: fn(&str) -> bool,
     data: &'static str,
-    /// Where it differs from the data's.
+    /// The transaction log directory, if it differs from `data`.
     log: Option<&'static str>,
-    /// Variables that say otherwise.
+    /// Variables that override the directories.
     variables: &'static [&'static str],
-    /// Where its settings lie: what is mounted there may say otherwise.
+    /// Configuration directories. A mount there may override the defaults.
     settings: &'static [&'static str],
-    /// Whether a command of the template's own goes around the start script that writes them.
+    /// Whether a custom `command` bypasses the start script that writes the configuration.
     needs_its_command: bool,
-    /// Folders that are volumes by the image itself. They lie over whatever is mounted around them, and go with the container.
+    /// Directories that the image declares as volumes. They shadow mounts on parent directories and are lost with the container.
     volumes: &'static [&'static str],
 }
 
@@ -77,7 +77,7 @@ const IMAGES: [Image; 5] = [
     },
 ];
 
-/// Where the server writes, as far as the objects say. Operators write the settings themselves, and so does this panel.
+/// Infers where the server writes. Operators and Menagerie generate the configuration, so their directories are fixed.
 pub(super) fn usual(container: &Container, runs: DriverKind, is_ours: bool) -> Option<Directories> {
     match runs {
         DriverKind::Pravega | DriverKind::OpenSaola => return Some(Directories::one("/data")),
@@ -99,8 +99,9 @@ fn has_other_settings(container: &Container, image: &Image) -> bool {
     own_command || image.settings.iter().any(is_mounted)
 }
 
-/// Whether the official image's own start script writes the settings, from its variables and nothing else. Of its arguments only words are kept that tell
-/// of a server: any other script has none, or more than one.
+/// Returns whether the official image's start script generates the configuration from environment variables alone.
+///
+/// Pruning keeps only the arguments that indicate a server, so any other script leaves none, or more than one.
 pub(super) fn are_settings_of_the_image(container: &Container) -> bool {
     let repository = container.image.as_deref().and_then(|image| image.split('@').next()).map(|image| split(image).0);
     let is_moved = container.env.iter().flatten().any(|variable| variable.name == "ZOO_CONF_DIR");
@@ -108,7 +109,7 @@ pub(super) fn are_settings_of_the_image(container: &Container) -> bool {
     repository.is_some_and(OFFICIAL.is) && as_it_comes && !is_moved && !has_other_settings(container, &OFFICIAL)
 }
 
-/// Folders of the image that nothing outside of the container keeps, unless a volume is mounted at the very same path.
+/// Returns the image's declared volumes. They are lost with the container unless a volume is mounted at exactly the same path.
 pub(super) fn own_volumes(container: &Container) -> &'static [&'static str] {
     image(container).map_or(&[], |image| image.volumes)
 }
@@ -118,7 +119,7 @@ fn image(container: &Container) -> Option<&'static Image> {
     IMAGES.iter().find(|image| (image.is)(repository))
 }
 
-/// What a variable says, else the image; nothing where its value comes from elsewhere.
+/// Returns the variable's value, or else `default`. Returns `None` if the value may come from `valueFrom` or `envFrom`.
 fn told(container: &Container, image: &Image, name: &str, usual: &str) -> Option<String> {
     if !image.variables.contains(&name) {
         return Some(usual.to_owned());

@@ -1,4 +1,4 @@
-//! How the members' start-up configuration is laid out: whether this panel wrote it, and what its variables tell. Reads, never writes.
+//! Reads the members' start-up configuration: whether Menagerie generated it, and what its environment variables set.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
@@ -9,7 +9,7 @@ use menagerie_model::{
 use super::Container;
 use crate::mark;
 
-/// Ours when this panel made it with a bundle that it understands today.
+/// Returns `Menagerie` if Menagerie created the object with a supported bundle version.
 pub(super) fn layout(meta: &ObjectMeta) -> Layout {
     if mark::is_ours(meta) { Layout::Menagerie } else { Layout::Other }
 }
@@ -18,18 +18,18 @@ pub(super) fn super_secret(meta: &ObjectMeta) -> Option<String> {
     mark::is_ours(meta).then(|| meta.name.as_deref().map(mark::super_secret)).flatten()
 }
 
-/// The value of a plain variable; one that is filled from elsewhere has none.
+/// Returns a variable's literal value, or `None` if it is unset or uses `valueFrom`.
 pub(super) fn variable<'a>(container: &'a Container, name: &str) -> Option<&'a str> {
     container.env.iter().flatten().find(|variable| variable.name == name).and_then(|variable| variable.value.as_deref())
 }
 
-/// Ordinal plus one, by the convention of every chart and operator here, unless an offset is given. `None` above 255.
+/// Returns the ordinal plus `MYID_OFFSET`, which defaults to one as in every supported chart and operator. Returns `None` above 255.
 pub(super) fn myid(container: Option<&Container>, ordinal: u16) -> Option<MyId> {
     let offset = container.and_then(|c| variable(c, "MYID_OFFSET")).and_then(|text| text.trim().parse::<u16>().ok()).unwrap_or(1);
     MyId::try_from(ordinal.checked_add(offset)?).ok()
 }
 
-/// `server.N=…:observer` in the variables or the command, where the list of members is visible.
+/// Looks for `server.N=…:observer` in the variables and the command, if the member list is visible there.
 pub(super) fn peer_type(container: Option<&Container>, myid: MyId) -> PeerType {
     let lists = |c: &Container| -> Vec<String> {
         let variables = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"].into_iter().filter_map(|name| variable(c, name).map(str::to_owned));

@@ -1,5 +1,5 @@
-//! Members by ordinal: one for each wanted replica, and one for each pod beyond them. A pod counts by its owner's unique id, so that the
-//! pods of an earlier StatefulSet of the same name are never taken for members.
+//! Builds members by ordinal: one per desired replica, and one per surplus pod. Pods are matched by owner UID, which excludes those of an
+//! earlier StatefulSet with the same name.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -20,12 +20,12 @@ use menagerie_model::{
 use super::{Container, GatheredSet, layout, replicas, stopped, storage};
 use crate::{driver::pod_facts, pod::Pod};
 
-/// A member's id ends here.
+/// Member IDs go up to 255.
 const MOST: u16 = 255;
-/// The label that names a pod of a StatefulSet, by which a Service can lead to one alone.
+/// The label with a StatefulSet pod's name, which lets a Service select that pod alone.
 pub const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
-/// `runs` is who made the StatefulSet.
+/// Returns the members of a StatefulSet managed by `driver`.
 pub(super) fn members(
     gathered: &GatheredSet,
     spec: &StatefulSetSpec,
@@ -43,7 +43,7 @@ pub(super) fn members(
         let pod = pods.iter().find(|(of, _)| *of == ordinal).map(|(_, pod)| pod);
         let claims: Vec<(&str, String)> = templates(spec).map(|template| (template, format!("{template}-{name}-{ordinal}"))).collect();
         let mut mounts = storage::mounts(gathered, spec, container, pod.map(|pod| &***pod), &claims, maker);
-        // The one with the data; the others are for something else, like the address that Stackable's listener keeps.
+        // Pick the data volume. Others have different uses, such as holding the address of Stackable's listener.
         let data = mounts.storage(None).data;
         let has_data = |volume: &Volume| matches!(&data, Place::Claim { claim, .. } if *claim == volume.claim);
         let mut volumes: Vec<Volume> = claims.iter().filter_map(|(_, claim)| volume(gathered, claim)).collect();
@@ -66,7 +66,7 @@ pub(super) fn members(
     ordinals.into_iter().filter_map(member).collect()
 }
 
-/// The pod's own name, and the Services that lead to it alone: by its label, or because there is no other.
+/// Returns the pod's name and the Services that reach only this pod, either by its label or because it is the only replica.
 fn names(gathered: &GatheredSet, spec: &StatefulSetSpec, pod: String) -> Names {
     let name = |service: &Arc<Service>| service.metadata.name.clone();
     let is_own = |service: &&Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod);
@@ -75,7 +75,7 @@ fn names(gathered: &GatheredSet, spec: &StatefulSetSpec, pod: String) -> Names {
     Names { services: own.chain(of_all).collect(), host: pod }
 }
 
-/// Volumes that belong to no wanted and to no resting ordinal: what an earlier, larger ensemble left behind.
+/// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a stopped member.
 pub(super) fn spare_volumes(gathered: &GatheredSet, spec: &StatefulSetSpec) -> Vec<SpareVolume> {
     let set = &gathered.stateful_set.metadata;
     let Some(name) = set.name.as_deref() else { return vec![] };
@@ -97,20 +97,20 @@ pub(super) fn spare_volumes(gathered: &GatheredSet, spec: &StatefulSetSpec) -> V
     found
 }
 
-/// `spec.ordinals.start` moves the first ordinal (Kubernetes 1.31).
+/// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one (Kubernetes 1.31).
 fn wanted(spec: &StatefulSetSpec) -> std::ops::Range<u16> {
     let start = spec.ordinals.as_ref().and_then(|o| o.start).and_then(|start| u16::try_from(start).ok()).unwrap_or_default();
     start..start.saturating_add(replicas(spec))
 }
 
-/// Places of members that were stopped and come back when it is started.
+/// Returns the ordinals of stopped members, which come back when the ensemble is started.
 fn resting(gathered: &GatheredSet, spec: &StatefulSetSpec) -> std::ops::Range<u16> {
     let wanted = wanted(spec);
     let members = stopped::stopped(gathered, spec).map_or(0, |stopped| stopped.members.min(MOST));
     wanted.end..wanted.end.saturating_add(members)
 }
 
-/// Members in a row from the first that have a volume.
+/// Counts the consecutive stopped members, from the first, that have a volume.
 pub(super) fn with_volumes(gathered: &GatheredSet, spec: &StatefulSetSpec) -> u16 {
     let name = gathered.stateful_set.metadata.name.as_deref().unwrap_or_default();
     let has = |ordinal: &u16| templates(spec).any(|template| volume(gathered, &format!("{template}-{name}-{ordinal}")).is_some());
@@ -126,7 +126,7 @@ fn own_pods(gathered: &GatheredSet) -> impl Iterator<Item = &Arc<Pod>> {
     gathered.pods.iter().filter(move |pod| pod.metadata.owner_references.iter().flatten().any(|owner| Some(owner.uid.as_str()) == uid))
 }
 
-/// The ordinal in `<stem>-<ordinal>`.
+/// Parses the ordinal in `<prefix>-<ordinal>`.
 fn ordinal(name: &str, stem: &str) -> Option<u16> {
     name.strip_prefix(stem)?.strip_prefix('-')?.parse().ok()
 }
@@ -135,7 +135,7 @@ fn volume(gathered: &GatheredSet, name: &str) -> Option<Volume> {
     gathered.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name)).and_then(|claim| told(claim))
 }
 
-/// A claim as it is shown.
+/// Summarises a claim for display.
 pub fn told(claim: &PersistentVolumeClaim) -> Option<Volume> {
     Some(Volume {
         claim: claim.metadata.name.clone()?,
@@ -146,7 +146,7 @@ pub fn told(claim: &PersistentVolumeClaim) -> Option<Volume> {
     })
 }
 
-/// What it has, else what it asks for.
+/// Returns the claim's capacity, or else its requested size.
 fn size(claim: &PersistentVolumeClaim) -> Option<String> {
     let has = claim.status.as_ref().and_then(|status| status.capacity.as_ref());
     let asks = || claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref();

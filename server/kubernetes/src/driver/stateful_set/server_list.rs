@@ -1,4 +1,4 @@
-//! The list of servers in a variable, as the official image, Bitnami's and Confluent's take it.
+//! Parses the server list variable of the official, Bitnami and Confluent images.
 
 use menagerie_model::MyId;
 
@@ -11,7 +11,7 @@ pub(super) fn voters(container: &Container, set: &str) -> Vec<MyId> {
 }
 
 fn parse(list: &str, set: &str) -> Option<Vec<MyId>> {
-    // What follows a semicolon is the next server, or a client address, which has fewer colons.
+    // A semicolon precedes either the next server or a client address, which has fewer colons.
     let servers = list.split([' ', '\t', '\n', ',', ';']).filter(|entry| entry.matches(':').count() >= 2);
     let mut voters = Vec::new();
     for (position, entry) in (1..=MyId::MAX).zip(servers) {

@@ -1,5 +1,5 @@
-//! How servers are started, as far as objects say: their heap, and what is open to everybody. Where something that is not seen may say otherwise, nothing
-//! is said.
+//! Infers start-up settings from the objects: the heap size, and features open to any client. A value stays unknown if configuration that
+//! isn't visible could override it.
 
 use menagerie_core::observed::Startup;
 use menagerie_model::{
@@ -17,7 +17,7 @@ use crate::{
     flags, mark,
 };
 
-/// The heap in MiB: by ZooKeeper's start script, by that of Bitnami's image.
+/// Variables that set the heap in MiB, for ZooKeeper's start script and for Bitnami's.
 const HEAPS: [&str; 2] = [HEAP, "ZOO_HEAP_SIZE"];
 
 pub fn startup(gathered: &Gathered) -> Startup {
@@ -63,13 +63,13 @@ fn owned((key, value): (&str, &str)) -> (String, String) {
     (key.to_owned(), value.to_owned())
 }
 
-/// Whether every variable that counts here has its value in the template.
+/// Returns whether every relevant variable has a literal value in the template.
 fn is_plain(container: &Container) -> bool {
     let mut elsewhere = container.env.iter().flatten().filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str());
     container.env_from.iter().flatten().next().is_none() && !elsewhere.any(|name| flags::is_read(name) || HEAPS.contains(&name))
 }
 
-/// Of several that differ it depends on the image which one counts.
+/// Returns the heap size if all sources agree. Otherwise the image decides which one wins, so it is unknown.
 fn heap_mb(container: &Container) -> Option<u32> {
     let numbers = HEAPS.iter().filter_map(|name| variable(container, name)).map(|heap_mb| heap_mb.parse().ok());
     let flags = flags::OF_THE_HEAP.iter().filter_map(|name| variable(container, name)).flat_map(str::split_whitespace);
@@ -78,7 +78,7 @@ fn heap_mb(container: &Container) -> Option<u32> {
     if let [only] = told[..] { only } else { None }
 }
 
-/// `512m`, `2g`, `524288k`, or bytes.
+/// Converts `512m`, `2g`, `524288k` or a number of bytes to MiB.
 fn mebibytes(amount: &str) -> Option<u32> {
     let number = amount.trim_end_matches(|unit: char| unit.is_ascii_alphabetic());
     let bytes = match amount[number.len()..].to_ascii_lowercase().as_str() {
@@ -91,20 +91,21 @@ fn mebibytes(amount: &str) -> Option<u32> {
     u32::try_from(number.parse::<u64>().ok()?.checked_mul(bytes)? >> 20).ok()
 }
 
-/// pravega's operator writes `skipACL=yes` whatever it is told (v0.2.15). Its fork takes the value from the object.
+/// Returns whether ACL checks are off. The pravega operator (v0.2.15) always writes `skipACL=yes`; the fork takes the value from the
+/// resource.
 fn skips(operator: &OwnerObject) -> bool {
-    // Only pravega's own operator reports this condition.
+    // Only the upstream operator reports this condition.
     let is_pravegas = operator.body.status["conditions"].as_array().is_some_and(|all| all.iter().any(|one| one["type"] == "PodsReady"));
     is_pravegas || text(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
 }
 
-/// What else it writes into `zoo.cfg`.
+/// Returns the extra entries that the operator writes to `zoo.cfg`.
 fn added(operator: &OwnerObject) -> Vec<(String, String)> {
     let added = at(&operator.body.spec, &["config", "additionalConfig"]).and_then(|added| added.as_object());
     added.into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
 }
 
-/// Whether its `zoo.cfg` is known: that of the fork, which OpenSaola has beneath it, is not.
+/// Returns whether this is the upstream operator, whose `zoo.cfg` is known. That of the fork, which OpenSaola uses, isn't.
 fn is_upstream(gathered: &Gathered, operator: &OwnerObject) -> bool {
     gathered.owners.len() == 1 && at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
 }

@@ -1,4 +1,4 @@
-//! What a StatefulSet that wants no members keeps for their return: this panel's note, else the volumes that are there.
+//! Finds how many members a StatefulSet had before it was scaled to zero: from Menagerie's annotations, or else by counting volumes.
 
 use k8s_openapi::api::apps::v1::StatefulSetSpec;
 use menagerie_model::{Timestamp, ensemble::stopped::Stopped};
@@ -7,14 +7,14 @@ use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use super::{GatheredSet, members, replicas};
 use crate::mark;
 
-/// `None` while it wants any.
+/// Returns `None` unless the StatefulSet is scaled to zero.
 pub(super) fn stopped(gathered: &GatheredSet, spec: &StatefulSetSpec) -> Option<Stopped> {
     if replicas(spec) > 0 {
         return None;
     }
     let note = |key: &str| gathered.stateful_set.metadata.annotations.as_ref()?.get(key).cloned();
     let noted: Option<u16> = note(mark::STOPPED_MEMBERS).and_then(|members| members.parse().ok());
-    // A note without its number is not this panel's.
+    // Without the member count, the other annotations aren't Menagerie's.
     let told = |key: &str| noted.and_then(|_| note(key));
     Some(Stopped {
         members: noted.unwrap_or_else(|| members::with_volumes(gathered, spec)),

@@ -1,4 +1,4 @@
-//! What a member's pods have mounted, and which of it outlives them: the pod that is there by its own account, the next one by the template.
+//! A member's mounts, and which of them outlive the pod. The current pod's come from its spec, and the next pod's from the template.
 
 use std::sync::Arc;
 
@@ -9,17 +9,17 @@ use menagerie_model::ensemble::{driver::DriverKind, storage::Place};
 use super::{Container, GatheredSet, directories};
 use crate::pod::{Pod, VolumeKind};
 
-/// The label by which a pod is kept on one node.
+/// The node label used to pin a pod to one node.
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// Who runs the StatefulSet, and whether this panel made it.
+/// The StatefulSet's driver, and whether Menagerie created it.
 #[derive(Clone, Copy)]
 pub(super) struct Maker {
     pub runs: DriverKind,
     pub is_ours: bool,
 }
 
-/// Of the member with this ordinal. `claims` are those of the templates, by the template's name.
+/// Returns one member's mounts. `claims` pairs each claim template's name with the member's claim.
 pub(super) fn mounts(
     gathered: &GatheredSet,
     spec: &StatefulSetSpec,
@@ -49,7 +49,7 @@ pub(super) fn mounts(
     }
 }
 
-/// Of a pod that nobody makes anew from a template that is seen here.
+/// Returns the mounts of a pod whose template isn't visible.
 pub fn mounts_of_pod(pod: &Pod, container: &Container, claims: &[Arc<PersistentVolumeClaim>]) -> Mounts {
     let reading = Reading { claims, pinned: false, own: directories::own_volumes(container) };
     let kind = |name: &str| pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone());
@@ -62,12 +62,12 @@ fn is_pinned(spec: &StatefulSetSpec) -> bool {
     selector.is_some_and(|selector| selector.contains_key(HOSTNAME))
 }
 
-/// What is needed to say where a mount leads.
+/// Resolves mounts to the storage behind them.
 struct Reading<'a> {
     claims: &'a [Arc<PersistentVolumeClaim>],
     /// Whether every pod starts on the same node.
     pinned: bool,
-    /// Volumes of the image itself.
+    /// Volumes that the image declares.
     own: &'static [&'static str],
 }
 

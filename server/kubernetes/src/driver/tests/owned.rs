@@ -1,5 +1,5 @@
-//! Ensembles that operators run, on the objects that the real operators wrote (pravega v0.2.15, OpenSaola v1.2.0): what is shown, where the
-//! size stands, and each stuck state by its own picture.
+//! Tests of operator-managed ensembles, using objects recorded from the real operators (pravega v0.2.15, OpenSaola v1.2.0): the ownership
+//! chain, the size field, and each stuck state.
 
 use menagerie_model::{
     action::pod_template::PodKey,
@@ -32,7 +32,7 @@ fn middleware(yaml: &str, change: impl FnOnce(&mut Value)) -> OwnerObject {
     owner::<Middleware>(DriverKind::OpenSaola, yaml, change)
 }
 
-/// The StatefulSet below the lowest owner, with as many replicas as given.
+/// Builds an ensemble with a StatefulSet of the given size under the lowest owner.
 fn under(owners: Vec<OwnerObject>, set: Option<(&str, i32)>) -> Gathered {
     let uid = owners.last().and_then(|owner| owner.metadata.uid.clone()).unwrap();
     let sets = set.map(|(yaml, replicas)| {
@@ -136,7 +136,7 @@ fn pods_that_are_declared_and_not_made_are_told_by_their_fields() {
         value["spec"]["pod"]["tolerations"] = json!([{"key": "dedicated", "operator": "Exists"}]);
     };
     assert_eq!(told(&several), [PodKey::Tolerations, PodKey::Labels, PodKey::Annotations]);
-    // What was taken out and is still there.
+    // A field that was removed from the resource but is still in the template.
     let mut set: Value = serde_saphyr::from_str(PRAVEGA_SET).unwrap();
     set["spec"]["template"]["spec"]["nodeSelector"] = json!({"disk": "ssd"});
     let found = troubles(&under(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set.to_string(), 3))));
@@ -194,7 +194,7 @@ fn a_volume_of_another_size_than_declared_is_told() {
     assert_eq!(troubles(&gathered), [OwnerTrouble::VolumeSizeIgnored { declared: "2Gi".into(), has: "1Gi".into() }]);
 }
 
-/// A `Middleware` over its cluster over its StatefulSet.
+/// Builds a `Middleware` with its `ZookeeperCluster` and StatefulSet.
 fn chain(above: impl FnOnce(&mut Value), below: impl FnOnce(&mut Value)) -> Gathered {
     under(vec![middleware(SAOLA_READY, above), cluster(SAOLA_CLUSTER, below)], Some((SAOLA_SET, 3)))
 }

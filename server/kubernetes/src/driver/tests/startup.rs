@@ -1,4 +1,4 @@
-//! How servers are started: what variables, operators and images say of the heap and of what is open to everybody, and where nothing can be said.
+//! Tests of the start-up settings inferred from variables and images, including cases in which they are unknown.
 
 use menagerie_core::observed::Startup;
 use menagerie_model::ensemble::finding::SkippedBy;
@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 
 use super::*;
 
-/// The hand-written ensemble around the official image, whose start script writes the settings, with these variables and changes.
+/// Returns the start-up settings of the plain fixture with `env` and `change` applied. The official image's script generates its
+/// configuration.
 fn plain_with(env: Value, change: impl FnOnce(&mut Value)) -> Startup {
     let mut value: Value = serde_saphyr::from_str(include_str!("../../fixtures/plain.yaml")).unwrap();
     let container = &mut value["stateful_set"]["spec"]["template"]["spec"]["containers"][1];

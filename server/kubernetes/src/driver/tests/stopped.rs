@@ -1,4 +1,4 @@
-//! What is read of an ensemble whose StatefulSet wants nobody.
+//! Tests of ensembles whose StatefulSet is scaled to zero.
 
 use menagerie_model::ensemble::stopped::Stopped;
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! Where data and log lie, over the shapes that people run.
+//! Tests that locate the data and transaction log in common storage layouts.
 
 use k8s_openapi::{api::core::v1::PersistentVolumeClaim, apimachinery::pkg::apis::meta::v1::Time, jiff};
 use menagerie_core::observed::Directories;
@@ -21,7 +21,7 @@ fn shapes() -> Vec<Shape> {
     serde_saphyr::from_str(include_str!("../../fixtures/storage.yaml")).unwrap()
 }
 
-/// A StatefulSet of that shape with its pod, as Kubernetes makes it.
+/// Builds a StatefulSet with this layout, and the pod that Kubernetes would create.
 fn of(parts: &Value) -> Gathered {
     let part = |name: &str, none: Value| parts.get(name).cloned().unwrap_or(none);
     let ports = json!([{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]);

@@ -1,4 +1,4 @@
-//! What is taken for ZooKeeper of the shapes that people run, each a file of `tests/wild/` that says in its first lines what is right.
+//! Recognition tests on real-world deployments. Each file in `tests/wild/` states the expected result in its first lines.
 
 use std::{collections::BTreeSet, path::Path};
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::*;
 use crate::prune::Watched as _;
 
-/// Objects of each file that are ZooKeeper by themselves, by who makes the pods. What a Deployment makes is read from a pod of its template.
+/// The workloads in each file that are recognised without a probe. A Deployment is checked through a pod built from its template.
 const RIGHT: [(&str, &[&str]); 32] = [
     ("bare-pods", &["tundra-1", "tundra-2", "tundra-3"]),
     ("clickhouse-keeper", &[]),
@@ -45,11 +45,11 @@ const RIGHT: [(&str, &[&str]); 32] = [
 
 fn objects(file: &Path) -> Vec<Value> {
     let text = std::fs::read_to_string(file).unwrap();
-    // YAML of before 2009, as Kubernetes reads it: a number that begins with 0 is octal.
+    // Kubernetes reads YAML 1.1, in which a number with a leading 0 is octal.
     text.replace("defaultMode: 0755", "defaultMode: 493").split("\n---\n").map(|object| serde_saphyr::from_str(object).unwrap()).collect()
 }
 
-/// The name under which an object is found, where it is.
+/// Returns the workload's name if the object is recognised as ZooKeeper.
 fn found(object: &Value) -> Option<String> {
     let name = object["metadata"]["name"].as_str()?.to_owned();
     let pod = |value: Value| Some(serde_json::from_value::<Pod>(value).unwrap()).filter(is_loose).map(Pod::pruned);

@@ -1,14 +1,14 @@
-//! Lists of a pod template, which are written whole: tolerations, the terms of an anti-affinity, variables.
+//! Builds the lists that a patch replaces entirely: tolerations, anti-affinity terms and environment variables.
 
 use menagerie_model::action::pod_template::{AntiAffinity, PodHome, PodObject, Toleration};
 use serde_json::{Map, Value, json};
 
 use super::{patch::root, read::heap};
 
-/// Of several preferences the first weighs most.
+/// The weights of preferred terms, in order.
 const WEIGHTS: [u8; 2] = [100, 50];
 
-/// A platform that only adds is told of an empty list; from the others it goes.
+/// Builds the tolerations. An empty list is `[]` for OpenSaola, which never removes fields, and `null` otherwise.
 pub(super) fn tolerations(home: PodHome, after: &str) -> Value {
     let one = |toleration: Toleration| {
         let mut one = Map::new();
@@ -37,7 +37,7 @@ pub(super) fn anti_affinity(object: &PodObject, body: &Value, after: &str) -> Va
     })
 }
 
-/// The labels by which members know each other.
+/// Returns the labels that select the ensemble's members.
 fn selector(object: &PodObject, body: &Value) -> Value {
     let name = &object.name;
     match object.home {
@@ -49,7 +49,7 @@ fn selector(object: &PodObject, body: &Value) -> Value {
     }
 }
 
-/// The variables with another heap, all others as they stand.
+/// Returns the environment variables with only the heap size changed.
 pub(super) fn env(object: &PodObject, body: &Value, heap_mb: &str) -> Value {
     let pod = root(object).iter().fold(body, |value, key| &value[*key]);
     let mut env = pod["env"].as_array().cloned().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The patch that changes the named fields and nothing else, as each way of running ensembles wants it.
+//! Builds a patch with only the changed pod fields, in the format of each deployment method.
 
 use menagerie_model::action::{
     create::platform::cpu_limit,
@@ -11,11 +11,11 @@ use super::{
     read::{CONTAINER, heap},
 };
 
-/// The patch of an object: by the strategy of its kind for a StatefulSet, a plain merge for the others.
+/// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
 pub(super) fn of(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
     let mut patch = Value::Null;
     if object.home == PodHome::StatefulSet {
-        // What belongs to the other strategy has to go, or the API server refuses this one.
+        // The API server rejects `OnDelete` while `rollingUpdate` is set.
         put(&mut patch, &["spec", "updateStrategy"], json!({"type": "OnDelete", "rollingUpdate": null}));
     }
     for change in changes {
@@ -32,7 +32,7 @@ pub(super) fn of(object: &PodObject, body: &Value, changes: &[PodChange]) -> Val
 
 type Field = (Vec<String>, Value);
 
-/// Each field that a change writes, with its path.
+/// Returns the path and value of each field that a change writes.
 fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
     let (home, after) = (object.home, change.after.as_deref().unwrap_or_default());
     let at = |path: &[&str]| path.iter().map(|key| (*key).to_owned()).collect::<Vec<_>>();
@@ -62,19 +62,19 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
             vec![(place("min"), json!(after)), (place("max"), json!(cpu_limit(after)))]
         }
         (PodHome::Stackable, PodKey::Memory) => vec![(below(&["config", "resources", "memory", "limit"]), json!(after))],
-        // A list is merged whole.
+        // A merge patch replaces the entire list.
         (PodHome::Pravega | PodHome::OpenSaola, PodKey::HeapMb) => vec![(below(&["env"]), env(object, body, after))],
         (_, PodKey::NodeSelector) => pairs(&below(&place(home, PodKey::NodeSelector)), change),
         (_, PodKey::Labels) => pairs(&below(&place(home, PodKey::Labels)), change),
         (_, PodKey::Annotations) => pairs(&below(&place(home, PodKey::Annotations)), change),
         (_, PodKey::Tolerations) => vec![(below(&place(home, PodKey::Tolerations)), tolerations(home, after))],
         (_, PodKey::AntiAffinity) => vec![(below(&place(home, PodKey::AntiAffinity)), anti_affinity(object, body, after))],
-        // Refused by its field.
+        // Field validation rejects these.
         (PodHome::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel) => Vec::new(),
     }
 }
 
-/// Where all of it stands.
+/// Returns the path of the pod settings within the object.
 pub(super) fn root(object: &PodObject) -> Vec<&str> {
     match object.home {
         PodHome::StatefulSet => vec!["spec", "template"],
@@ -84,7 +84,7 @@ pub(super) fn root(object: &PodObject) -> Vec<&str> {
     }
 }
 
-/// Where a field stands below that.
+/// Returns a field's path relative to `root`.
 fn place(home: PodHome, key: PodKey) -> Vec<&'static str> {
     let own = |path: &[&'static str]| path.to_vec();
     match (home, key) {
@@ -102,7 +102,7 @@ fn place(home: PodHome, key: PodKey) -> Vec<&'static str> {
     }
 }
 
-/// What goes, and then what comes: a key that has another value is in both.
+/// Returns removals, then additions. The order matters, because a changed key appears in both.
 fn pairs(place: &[String], change: &PodChange) -> Vec<Field> {
     let (gone, come) = change.lines();
     let key = |line: &str| line.split_once('=').map_or_else(|| line.to_owned(), |(key, _)| key.to_owned());
@@ -112,7 +112,7 @@ fn pairs(place: &[String], change: &PodChange) -> Vec<Field> {
     gone.chain(come).collect()
 }
 
-/// In a strategic patch the container and its variables are entries of lists, found by name.
+/// Turns the `container` placeholder and its variables into the named list entries that a strategic merge patch needs.
 fn name_the_container(patch: &mut Value) {
     let Some(spec) = patch.pointer_mut("/spec/template/spec").and_then(Value::as_object_mut) else { return };
     let Some(mut container) = spec.remove("container") else { return };
@@ -123,7 +123,7 @@ fn name_the_container(patch: &mut Value) {
     spec.insert("containers".into(), json!([container]));
 }
 
-/// Lays a merge patch upon an object: what is nothing in it goes.
+/// Applies a JSON merge patch, in which `null` removes a field.
 pub(super) fn lay(tree: &mut Value, patch: Value) {
     let Value::Object(fields) = patch else {
         *tree = patch;
@@ -142,7 +142,7 @@ pub(super) fn lay(tree: &mut Value, patch: Value) {
     }
 }
 
-/// Puts a value at a path, and makes what leads there.
+/// Sets the value at `path`, creating missing parents.
 fn put(tree: &mut Value, path: &[&str], value: Value) {
     match path {
         [] => *tree = value,

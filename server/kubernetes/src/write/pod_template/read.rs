@@ -1,4 +1,5 @@
-//! Values from objects: each way of keeping a pod template is laid out as Kubernetes has it first, so that one reading serves them all, and pods.
+//! Reads pod values from objects. Each operator's format is first converted to a standard pod template, so one parser handles them all, and
+//! pods too.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::action::pod_template::{
@@ -8,14 +9,13 @@ use serde_json::{Value, json};
 
 use crate::{custom::HEAP, flags::OUR_HEAP};
 
-/// The container of a server, by every way of running ensembles.
+/// The name of the ZooKeeper container in every deployment method.
 pub(super) const CONTAINER: &str = "zookeeper";
-/// What is told of an anti-affinity that is none of those that can be chosen.
+/// The value shown for an anti-affinity that matches none of the presets.
 const OTHER: &str = "other";
-/// What counts where no level is told.
 const LEVEL: &str = "INFO";
 
-/// The variable of the heap, in MiB.
+/// Returns the name of the variable that sets the heap in MiB.
 pub(super) const fn heap(home: PodHome) -> &'static str {
     match home {
         PodHome::StatefulSet => OUR_HEAP,
@@ -23,7 +23,7 @@ pub(super) const fn heap(home: PodHome) -> &'static str {
     }
 }
 
-/// The pod template that an object with this `spec` keeps, as Kubernetes lays one out.
+/// Converts an object's `spec` to a standard pod template.
 pub(super) fn template(object: &PodObject, spec: &Value) -> Value {
     match object.home {
         PodHome::StatefulSet => spec["template"].clone(),
@@ -45,7 +45,7 @@ fn laid_out(pod: &Value, resources: &Value) -> Value {
     })
 }
 
-/// What a role group leaves out counts for the role; what that leaves out is the operator's.
+/// Converts a Stackable role group. Unset fields fall back to the role, and then to the operator's defaults.
 fn of_role_group(servers: &Value, group: &str) -> Value {
     let group = &servers["roleGroups"][group];
     let either = |path: &str| group.pointer(path).or_else(|| servers.pointer(path)).cloned().unwrap_or_default();
@@ -64,7 +64,7 @@ fn of_role_group(servers: &Value, group: &str) -> Value {
     })
 }
 
-/// What a pod template, or a pod, says.
+/// Extracts the values from a pod template or a pod.
 pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
     let (spec, metadata) = (&template["spec"], &template["metadata"]);
     let container = container(spec);
@@ -94,7 +94,7 @@ fn text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
 }
 
-/// Two amounts that differ are both told, so that nobody thinks that they do not.
+/// Formats the memory, as `request/limit` if the two differ.
 fn memory(request: Option<String>, limit: Option<String>) -> Option<String> {
     match (request, limit) {
         (Some(request), Some(limit)) if !PodKey::Memory.same(&request, &limit) => Some(format!("{request}/{limit}")),
@@ -107,7 +107,7 @@ fn variable(container: &Value, name: &str) -> Option<String> {
     text(&found["value"])
 }
 
-/// Pairs as lines in order of key. A value of several lines cannot be one line, and is left out: it stays as it is.
+/// Formats a map as sorted `key=value` lines. Multi-line values are omitted, so edits leave them unchanged.
 fn lines(map: &Value, is_shown: fn(&str) -> bool) -> Option<String> {
     let pairs = map.as_object()?.iter().filter(|(key, _)| is_shown(key));
     let pair = |(key, value): (&String, &Value)| text(value).filter(|value| !value.contains('\n')).map(|value| format!("{key}={value}"));
@@ -128,7 +128,8 @@ fn tolerations(list: &Value) -> Option<String> {
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-/// How members keep away from each other: by terms about themselves and nobody else. Where nothing at all is said, an operator has its own way.
+/// Matches the anti-affinity to a preset, provided that all terms select the members themselves. Returns `None` if it is unset and the
+/// operator's default applies.
 fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     let terms = &affinity["podAntiAffinity"];
     if terms.is_null() && (object.home.rolls_by_itself() && affinity.is_null() || object.home == PodHome::Stackable) {
@@ -149,7 +150,7 @@ fn topologies<'a>(terms: &[&'a Value]) -> Vec<&'a str> {
     terms.iter().map(|term| term["topologyKey"].as_str().unwrap_or_default()).collect()
 }
 
-/// Its controller has looked at the newest generation, and with `OnDelete` it replaces no pod by itself.
+/// Returns whether the controller has observed the latest generation and the strategy is `OnDelete`, so that it replaces no pods by itself.
 pub(super) fn is_in_force(set: &StatefulSet) -> bool {
     let seen = set.status.as_ref().and_then(|status| status.observed_generation);
     let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()).and_then(|strategy| strategy.type_.as_deref());

@@ -7,7 +7,7 @@ fn object(home: PodHome) -> PodObject {
     PodObject { home, name: "zk".into(), group: if home == PodHome::Stackable { "default".into() } else { String::new() } }
 }
 
-/// The values of an object, and the patch that follows from what is typed.
+/// Returns the patch that this form input produces for `body`.
 fn patched(home: PodHome, body: &Value, typed: &[(PodKey, &str)]) -> Value {
     let object = object(home);
     let present = kept(&object, &body["spec"]);

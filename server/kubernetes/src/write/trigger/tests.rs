@@ -24,7 +24,7 @@ fn the_flag_and_the_note_of_who_wrote_it_are_one_write() {
 
 #[test]
 fn a_middleware_is_never_told_by_a_parameter_that_stays() {
-    // triggerRollingRestart among the parameters would restart all members at every later change.
+    // A `triggerRollingRestart` parameter would persist and restart all members on every later change.
     let patch = written(&RestartTrigger::Parameter { middleware: "zk".into() }, &order());
     assert_eq!(patch, json!({"spec": {"parameters": {"pod": {"annotations": {"menagerie.dev/restart": order().id}}}}}));
 }
