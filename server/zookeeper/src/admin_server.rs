@@ -1,5 +1,6 @@
-//! The AdminServer's HTTP commands, the second source: `voting_view`, `monitor`, `server_stats`, `configuration`. One short HTTP exchange over a stream that is
-//! handed in. Its status code says nothing: it answers 200 without a quorum, and an HTML page with 500 where `monitor` finds no server.
+//! The AdminServer's HTTP commands, an alternative to four-letter commands. Each is one request over a stream that the caller supplies.
+//!
+//! The status code means nothing: it is 200 without a quorum, and `monitor` returns an HTML page with 500 if no server runs.
 
 mod answer;
 mod exchange;
@@ -15,22 +16,19 @@ use tokio::io::{AsyncRead, AsyncWrite};
 pub use self::snapshot::{SnapshotError, snapshot};
 use crate::clients::{Connection, Connections, Dump, PathsBySession, WatchSummary};
 
-/// Why there is no answer.
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
-    /// No complete answer within the limit.
     #[error("no complete answer within {0:?}")]
     Silent(Duration),
-    /// The HTTP exchange failed.
     #[error("could not exchange HTTP with the AdminServer")]
     Http(#[from] hyper::Error),
-    /// More bytes than any answer has, or the body broke off.
+    /// The body is too large or incomplete.
     #[error("could not read the AdminServer's answer: {0}")]
     Body(String),
-    /// Not an answer that we can read; its beginning.
+    /// The start of a response that can't be parsed.
     #[error("an answer that is not the AdminServer's: {0:?}")]
     Foreign(String),
-    /// Its own words.
+    /// The AdminServer's own error message.
     #[error("the AdminServer said: {0}")]
     Said(String),
 }
@@ -45,17 +43,17 @@ pub async fn monitor(stream: impl Stream, limit: Duration) -> Result<Option<Mntr
     answer::monitor(&exchange::get(stream, "monitor", limit).await?)
 }
 
-/// `server_stats` (3.5 on): what `srvr` tells, for servers that have it off their whitelist.
+/// `server_stats` (3.5 on): the figures of `srvr`, for servers that don't whitelist that command.
 pub async fn server_stats(stream: impl Stream, limit: Duration) -> Result<Answer, AdminError> {
     answer::server_stats(&exchange::get(stream, "server_stats", limit).await?)
 }
 
-/// `configuration` (3.5 on): what the server runs with; `None` while it does not serve.
+/// `configuration` (3.5 on): the running settings; `None` while the server does not serve.
 pub async fn conf(stream: impl Stream, limit: Duration) -> Result<Option<Conf>, AdminError> {
     answer::conf(&exchange::get(stream, "configuration", limit).await?)
 }
 
-/// `connections` (3.5 on): who is connected.
+/// `connections` (3.5 on): the connected clients.
 pub async fn connections(stream: impl Stream, limit: Duration) -> Result<Vec<Connection>, AdminError> {
     Ok(answer::read::<Connections>(&exchange::get(stream, "connections", limit).await?)?.map(Connections::all).unwrap_or_default())
 }
@@ -65,7 +63,7 @@ pub async fn ephemerals(stream: impl Stream, limit: Duration) -> Result<PathsByS
     Ok(answer::read::<Dump>(&exchange::get(stream, "dump", limit).await?)?.map(Dump::all).unwrap_or_default())
 }
 
-/// `watch_summary` (3.5 on): how many watches on data there are.
+/// `watch_summary` (3.5 on): the number of data watches.
 pub async fn watch_count(stream: impl Stream, limit: Duration) -> Result<Option<u64>, AdminError> {
     Ok(answer::read::<WatchSummary>(&exchange::get(stream, "watch_summary", limit).await?)?.map(|summary| summary.num_total_watches))
 }
@@ -75,12 +73,12 @@ pub async fn watches(stream: impl Stream, limit: Duration) -> Result<Option<Path
     Ok(answer::read::<Dump>(&exchange::get(stream, "watches", limit).await?)?.map(Dump::all))
 }
 
-/// `configuration` (3.5 on): how many connections the server takes from one address; 0 is no limit.
+/// `configuration` (3.5 on): `maxClientCnxns`, the connection limit per address; 0 is unlimited.
 pub async fn most_per_address(stream: impl Stream, limit: Duration) -> Result<u32, AdminError> {
     answer::most_per_address(&exchange::get(stream, "configuration", limit).await?)
 }
 
-/// The same, with the time by the server's clock.
+/// Returns `maxClientCnxns` and the time on the server's clock.
 pub async fn limit_and_time(stream: impl Stream, limit: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
     let (body, at) = exchange::dated(stream, "configuration", limit).await?;
     Ok((answer::most_per_address(&body)?, at))

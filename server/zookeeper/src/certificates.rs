@@ -1,4 +1,4 @@
-//! Certificates for ensembles that speak TLS, as people paste them: those that a server's may be signed by, and where clients must have one, theirs with its key.
+//! Parses pasted PEM text for TLS ensembles: trusted CAs, and optionally a client certificate with its key.
 
 mod trust;
 
@@ -17,17 +17,15 @@ use rustls::{
 
 use self::trust::Trust;
 
-/// How TLS begins with the members of an ensemble.
+/// The TLS client settings for an ensemble.
 #[derive(Clone, Debug)]
 pub struct Certificates {
-    /// For the library.
     pub config: Arc<ClientConfig>,
-    /// Whether they say who one is, and not only whom to believe.
     pub signs_in: bool,
 }
 
 impl Certificates {
-    /// Reads them in whatever order they stand, with whatever stands between them.
+    /// Parses PEM blocks in any order, ignoring the text between them.
     pub fn read(text: &str) -> Result<Self, PemFault> {
         let provider = Arc::new(ring::default_provider());
         let mut given: Vec<CertificateDer<'static>> = CertificateDer::pem_slice_iter(text.as_bytes()).filter_map(Result::ok).collect();
@@ -56,7 +54,7 @@ fn own_key(text: &str) -> Result<Option<PrivateKeyDer<'static>>, PemFault> {
     }
 }
 
-/// The certificate that belongs to the key is one's own, and nobody else's can be signed by it. The others may be on the way from it to its authority.
+/// Removes the certificate that matches the key, so that it isn't trusted as a CA. The others are sent as its chain.
 fn own(provider: &CryptoProvider, key: PrivateKeyDer<'static>, given: &mut Vec<CertificateDer<'static>>) -> Result<CertifiedKey, PemFault> {
     let key = provider.key_provider.load_private_key(key).map_err(|_| PemFault::BadKey)?;
     let belongs = |one: &CertificateDer<'static>| CertifiedKey::new(vec![one.clone()], key.clone()).keys_match().is_ok();
@@ -66,7 +64,7 @@ fn own(provider: &CryptoProvider, key: PrivateKeyDer<'static>, given: &mut Vec<C
     Ok(CertifiedKey::new(chain, key))
 }
 
-/// What two sides did not agree on, for whoever can change it.
+/// Classifies a handshake error that a user can fix.
 pub fn fault(error: &Error) -> Option<TlsFault> {
     match error {
         Error::InvalidCertificate(

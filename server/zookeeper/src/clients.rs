@@ -1,5 +1,5 @@
-//! Who is connected to a server, and which ephemeral znodes belong to which session: from the AdminServer's `connections` and `dump`, or the words `cons` and
-//! `dump`. Pure.
+//! Parses a server's clients and their ephemeral znodes, from the AdminServer (`connections`, `dump`) or four-letter commands (`cons`,
+//! `dump`).
 
 use std::collections::HashMap;
 
@@ -14,7 +14,7 @@ pub struct Connection {
     pub session: i64,
     #[serde(rename = "session_timeout")]
     pub timeout_ms: u32,
-    /// Milliseconds since the epoch; 0 where it is not told.
+    /// Milliseconds since the epoch; 0 if not reported.
     #[serde(rename = "established")]
     pub since_ms: i64,
     #[serde(rename = "packets_received")]
@@ -25,7 +25,6 @@ pub struct Connection {
     pub latency_ms: f64,
 }
 
-/// Paths by session.
 pub type PathsBySession = HashMap<i64, Vec<String>>;
 
 /// The AdminServer's `connections`.
@@ -61,13 +60,13 @@ impl Dump {
     }
 }
 
-/// The answer to `cons`. Whoever only asks a word has no session, and is left out.
+/// Parses the output of `cons`. Skips connections without a session, such as those of four-letter commands.
 pub fn cons(text: &str) -> Vec<Connection> {
     text.lines().filter_map(connection).collect()
 }
 
 fn connection(line: &str) -> Option<Connection> {
-    // An address of IPv6 may stand in brackets of its own.
+    // An IPv6 address may have its own brackets.
     let (from, told) = line.trim().strip_prefix('/')?.split_once('(')?;
     let (address, _) = from.rsplit_once('[')?;
     let told: HashMap<&str, &str> = told.trim_end_matches(')').split(',').filter_map(|pair| pair.split_once('=')).collect();
@@ -83,7 +82,7 @@ fn connection(line: &str) -> Option<Connection> {
     })
 }
 
-/// The ephemeral znodes in the answer to `dump`.
+/// Parses the ephemeral znodes in the output of `dump`.
 pub fn dump(text: &str) -> PathsBySession {
     let (mut all, mut own) = (PathsBySession::new(), None);
     for line in text.lines().skip_while(|line| !line.starts_with("Sessions with Ephemerals")).skip(1) {

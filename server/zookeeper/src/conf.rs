@@ -1,27 +1,24 @@
-//! The answer to the four letter word `conf`, of which the directories and some settings are read.
+//! Parses the directories and some settings from the output of the four-letter command `conf`.
 
 use menagerie_core::observed::{Conf, Directories};
 use menagerie_model::ensemble::survey::REPORTED_SETTINGS;
 
 use super::refusal::{self, Refusal};
 
-/// What a server answered to `conf`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// What it runs with.
     Told(Conf),
-    /// It does not serve.
     NotServing,
     /// `conf` is not on the whitelist (the default from 3.5.3 on).
     NotWhitelisted,
 }
 
-/// The text is not an answer of a ZooKeeper server.
+/// The error for output that isn't ZooKeeper's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an answer to conf: {0:?}")]
 pub struct NotConf(pub String);
 
-/// Reads the answer: a key and a value a line.
+/// Parses `key=value` lines.
 pub fn parse(text: &str) -> Result<Reply, NotConf> {
     match refusal::read(text) {
         Some(Refusal::NotServing) => return Ok(Reply::NotServing),
@@ -33,7 +30,7 @@ pub fn parse(text: &str) -> Result<Reply, NotConf> {
     Ok(Reply::Told(Conf { directories: Directories::new(data, log), settings }))
 }
 
-/// Whether nothing more is needed: the last of the settings has come, or it is one of the short answers. A standalone server ends before.
+/// Returns whether reading can stop: the last needed setting or a refusal has arrived. A standalone server closes the stream earlier.
 pub fn complete(text: &str) -> bool {
     let whole = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
     value(whole, "syncLimit").is_some() || refusal::complete(text)

@@ -1,5 +1,4 @@
-//! The text of `/zookeeper/config`: the servers of the committed configuration, how much each counts, and its version. Pure but for `committed`, which
-//! reads the text through a member.
+//! Parses `/zookeeper/config`: the servers, weights and version of the committed configuration.
 
 mod committed;
 
@@ -11,50 +10,47 @@ use menagerie_model::{MyId, Votes, ensemble::member::PeerType};
 /// The committed configuration (3.5 on). A standalone server has none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EnsembleConfig {
-    /// Its servers, in order of id.
+    /// Sorted by ID.
     pub servers: Vec<ConfigServer>,
-    /// How much each of them counts in a quorum.
+    /// The servers' weights and groups.
     pub votes: Votes,
     /// The version that a reconfig must name.
     pub version: ConfigVersion,
 }
 
-/// The zxid of the reconfig that made a configuration. Only equality counts.
+/// The zxid of the reconfig that created a configuration. Compared only for equality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ConfigVersion(pub i64);
 
 /// One server of a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigServer {
-    /// Its id.
     pub myid: MyId,
-    /// Votes or not.
     pub peer_type: PeerType,
     /// The whole line's value: `host:2888:3888:participant;2181`.
     pub address: String,
 }
 
 impl EnsembleConfig {
-    /// The ids of those who vote.
     pub fn voters(&self) -> Vec<MyId> {
         voters(&self.servers).collect()
     }
 
-    /// Those who vote, or those who do not, each with the host under which the others know it.
+    /// Returns the ID and peer host name of each server with this role.
     pub fn hosts(&self, role: PeerType) -> Vec<(MyId, String)> {
         self.servers.iter().filter(|server| server.peer_type == role).map(|server| (server.myid, server.host().to_owned())).collect()
     }
 }
 
 impl ConfigServer {
-    /// An address of version 6 stands in brackets.
+    /// Returns the host, without the brackets of an IPv6 address.
     fn host(&self) -> &str {
         let bracketed = self.address.strip_prefix('[').and_then(|rest| rest.split_once(']'));
         bracketed.map_or_else(|| self.address.split(':').next().unwrap_or_default(), |(host, _)| host)
     }
 }
 
-/// Reads the text; `None` where there is no configuration, or none that can be understood.
+/// Parses the znode's data. Returns `None` if it is empty or invalid.
 pub fn parse(text: &str) -> Option<EnsembleConfig> {
     let version = text.lines().find_map(|line| line.strip_prefix("version="))?;
     let version = ConfigVersion(i64::from_str_radix(version.trim(), 16).ok()?);
@@ -68,7 +64,7 @@ fn voters(servers: &[ConfigServer]) -> impl Iterator<Item = MyId> {
     servers.iter().filter(|server| server.peer_type == PeerType::Participant).map(|server| server.myid)
 }
 
-/// `1=host:2888:3888:participant;0.0.0.0:2181`. Without a role a server is a participant.
+/// Parses `1=host:2888:3888:participant;0.0.0.0:2181`. The role defaults to participant.
 fn server(line: &str) -> Option<ConfigServer> {
     let (myid, address) = line.split_once('=')?;
     let roles = address.split(';').next()?;
@@ -76,8 +72,9 @@ fn server(line: &str) -> Option<ConfigServer> {
     Some(ConfigServer { myid: myid.trim().parse().ok()?, peer_type, address: address.trim().to_owned() })
 }
 
-/// `group.1=1:2:3` and `weight.1=5`. Without groups every voter counts the same; in them one without a weight weighs one. A voter in no group, or a
-/// server in two, is no configuration: ZooKeeper refuses to start with it.
+/// Parses `group.1=1:2:3` and `weight.1=5`. Without groups all voters are equal; within groups the default weight is 1.
+///
+/// Returns `None` unless each voter is in exactly one group, because ZooKeeper refuses to start otherwise.
 fn votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
     let keyed = |prefix: &'static str| text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='));
     let groups: Vec<Vec<MyId>> =

@@ -1,4 +1,5 @@
-//! Data that programs write in formats of their own, as lines to read. A decoder gives nothing where it is not sure: a wrong guess is worse than hex.
+//! Decodes application-specific znode data into readable text. A decoder returns `None` when unsure, because a wrong guess is worse than
+//! hex.
 
 mod bookkeeper;
 mod clickhouse;
@@ -27,10 +28,11 @@ mod xml;
 
 use menagerie_model::znode::DataFormat;
 
-/// Reads data by its path and bytes.
+/// Decodes a znode, given its path and data.
 type Decode = fn(&str, &[u8]) -> Option<String>;
 
-/// In order: what begins with a mark of its own, then what a path tells, then what only looks like it. Flink's leaders are Java streams, so they come first.
+/// Tried in order: formats with a magic prefix, those known by their path, then heuristics. Flink's records are Java streams, so Flink
+/// precedes Java.
 const DECODERS: [(DataFormat, Decode); 22] = [
     (DataFormat::Flink, flink::decoded),
     (DataFormat::Java, java::decoded),
@@ -56,7 +58,7 @@ const DECODERS: [(DataFormat, Decode); 22] = [
     (DataFormat::Protobuf, protobuf::decoded),
 ];
 
-/// What the data is, and its lines.
+/// Returns the detected format and the decoded text.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<(DataFormat, String)> {
     DECODERS.iter().find_map(|(format, decode)| decode(path, bytes).map(|text| (*format, text)))
 }
@@ -64,12 +66,12 @@ pub fn decoded(path: &str, bytes: &[u8]) -> Option<(DataFormat, String)> {
 #[cfg(test)]
 mod tests;
 
-/// The bytes as text, where they are UTF-8 without characters that a page cannot show.
+/// Returns the bytes as text if they are UTF-8 without control characters that a page can't show.
 pub fn readable(bytes: &[u8]) -> Option<&str> {
     str::from_utf8(bytes).ok().filter(|text| !text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\r' | '\t')))
 }
 
-/// An object or an array. A lone number or word is text to everyone who looks at it.
+/// Returns whether the text is a JSON object or array. Scalars count as plain text.
 pub fn is_json(text: &str) -> bool {
     text.trim_start().starts_with(['{', '[']) && serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
 }

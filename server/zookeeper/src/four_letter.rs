@@ -1,4 +1,4 @@
-//! Four letter words over any stream: write the word, read until the answer is complete, give up at a limit. Nothing here opens a stream.
+//! Sends four-letter words over a stream that the caller has opened, and reads the response within size and time limits.
 
 use std::{io, time::Duration};
 
@@ -16,31 +16,29 @@ use super::{
     srvr,
 };
 
-/// An answer that grows beyond this is not one of ZooKeeper's: the longest, `mntr`, has about 20 KiB.
+/// A larger response can't be from ZooKeeper: the longest, `mntr`, is about 20 KiB.
 const LONGEST_ANSWER: usize = 64 * 1024;
-/// One of `cons` or `dump` has some 200 bytes for each client, and more for each of its znodes.
+/// The limit for `cons` and `dump`, which take about 200 bytes per client, and more for each of its znodes.
 const LONGEST_LIST: usize = 16 * 1024 * 1024;
-/// Room for most answers, so that one comes in few reads.
+/// Enough for most responses, so that they need few reads.
 const USUAL_ANSWER: usize = 8 * 1024;
-/// After this much silence `mntr` is taken as complete. Through a port-forward its pieces come within 7 ms, the end of the stream a second late.
+/// A response without an end marker, such as `mntr`, counts as complete after this long without data. Through a port-forward, chunks arrive
+/// within 7 ms, but EOF comes a second late.
 const END_OF_MNTR: Duration = Duration::from_millis(200);
 
-/// Why there is no answer.
+/// The failure of a four-letter word.
 #[derive(Debug, thiserror::Error)]
 pub enum AskError {
-    /// No complete answer within the limit.
     #[error("no complete answer within {0:?}")]
     Silent(Duration),
-    /// The stream ended before the answer was complete.
+    /// The stream ended after this many bytes, before the response was complete.
     #[error("the stream ended after {0} bytes of answer")]
     Ended(usize),
-    /// More bytes than any answer has.
     #[error("more than {LONGEST_ANSWER} bytes of answer")]
     TooLong,
-    /// The stream broke.
     #[error("could not read the answer")]
     Broken(#[from] io::Error),
-    /// Complete, but not ZooKeeper's.
+    /// The response is complete, but not from ZooKeeper.
     #[error("an answer that is not ZooKeeper's: {0}")]
     Foreign(String),
     /// The word is not on the server's whitelist.
@@ -48,7 +46,7 @@ pub enum AskError {
     NotWhitelisted,
 }
 
-/// Asks `srvr`. An error says that the caller may try another source; [`AskError::answer`] says what it means for the member.
+/// Sends `srvr`. After an error the caller can try another source; [`CommandError::to_response`] gives what the error means for the member.
 pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Answer, AskError> {
     let text = ask(stream, "srvr", limit, srvr::complete, None).await?;
     match srvr::parse(&text) {
@@ -59,7 +57,7 @@ pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) 
     }
 }
 
-/// Asks `mntr`; `None` while the server does not serve.
+/// Sends `mntr`. Returns `None` if the server isn't serving.
 pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Option<Mntr>, AskError> {
     let text = ask(stream, "mntr", limit, mntr::complete, Some(END_OF_MNTR)).await?;
     match mntr::parse(&text) {
@@ -70,7 +68,7 @@ pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) 
     }
 }
 
-/// Asks `conf` what the server runs with; `None` while it does not serve.
+/// Sends `conf` to read the running configuration. Returns `None` if the server isn't serving.
 pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Option<Conf>, AskError> {
     let text = ask(stream, "conf", limit, conf::complete, Some(END_OF_MNTR)).await?;
     match conf::parse(&text) {
@@ -81,17 +79,17 @@ pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) 
     }
 }
 
-/// Asks `cons` who is connected.
+/// Sends `cons` to list client connections.
 pub async fn cons(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<Vec<Connection>, AskError> {
     whole(stream, "cons", limit).await.map(|text| clients::cons(&text))
 }
 
-/// Asks `dump` for the ephemeral znodes of each session.
+/// Sends `dump` to list each session's ephemeral znodes.
 pub async fn dump(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Result<PathsBySession, AskError> {
     whole(stream, "dump", limit).await.map(|text| clients::dump(&text))
 }
 
-/// An answer that grows with the clients, up to the end of the stream or to a silence.
+/// Sends a word whose response grows with the number of clients. Reads until EOF, or until the stream is idle.
 async fn whole(mut stream: impl AsyncRead + AsyncWrite + Unpin, word: &str, limit: Duration) -> Result<String, AskError> {
     let end = Instant::now() + limit;
     let mut answer = Vec::with_capacity(USUAL_ANSWER);
@@ -116,7 +114,7 @@ async fn whole(mut stream: impl AsyncRead + AsyncWrite + Unpin, word: &str, limi
 }
 
 impl AskError {
-    /// What a failed `srvr` says about the member.
+    /// Converts a failed `srvr` into the member's poll result.
     pub fn answer(&self) -> Answer {
         match self {
             AskError::Silent(_) | AskError::Ended(_) => Answer::Silent,
@@ -127,7 +125,7 @@ impl AskError {
     }
 }
 
-/// One word, one answer. Ends when `complete` says so, at the end of the stream, or after `silence` behind a line's end.
+/// Sends a word, and reads until `is_complete` returns true, the stream ends, or `idle_timeout` passes after a full line.
 async fn ask(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     word: &str,
@@ -158,7 +156,7 @@ async fn ask(
     timeout_at(end, asked).await.unwrap_or(Err(AskError::Silent(limit)))
 }
 
-/// Reads the next piece. Answers whether there was none: the stream ended, or was silent for so long.
+/// Appends the next chunk to `response`. Returns true if there was none, because the stream ended or `idle_timeout` passed.
 async fn is_over(stream: &mut (impl AsyncRead + Unpin), answer: &mut Vec<u8>, silence: Option<Duration>) -> io::Result<bool> {
     let piece = stream.read_buf(answer);
     match silence {
@@ -175,7 +173,7 @@ mod tests {
 
     const LIMIT: Duration = Duration::from_secs(2);
 
-    /// A server that reads the word, then plays its part on the stream.
+    /// Starts a fake server that reads the word, then runs `respond` on the stream.
     fn server<F: Future<Output = ()> + Send + 'static>(part: impl FnOnce(DuplexStream) -> F + Send + 'static) -> DuplexStream {
         let (ours, mut theirs) = duplex(1024);
         tokio::spawn(async move {

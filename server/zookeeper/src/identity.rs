@@ -1,4 +1,4 @@
-//! What an ACL permits a session, judged without asking a server.
+//! Evaluates ACLs for a session locally, without querying a server.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
@@ -8,7 +8,7 @@ use menagerie_model::{
 use secrecy::{ExposeSecret, SecretString};
 use sha1::{Digest, Sha1};
 
-/// The IDs under which an ensemble knows a session.
+/// The IDs that a session has authenticated as.
 #[derive(Default)]
 pub struct Identity {
     is_super_user: bool,
@@ -32,7 +32,8 @@ impl Identity {
         Self { is_super_user, ids: logins.map(id).collect() }
     }
 
-    /// Whether the ACL surely gives the session a permission. `ip` entries don't count: the address that members see is unknown.
+    /// Returns whether the ACL definitely grants the session a permission. Ignores `ip` entries, because the address that members see is
+    /// unknown.
     pub fn is_granted(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
         let matches = |entry: &Acl| match entry.scheme.as_str() {
             "world" => true,
@@ -42,7 +43,7 @@ impl Identity {
         self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
     }
 
-    /// Whether the session could no longer read a znode with this ACL, or no longer change the ACL back.
+    /// Returns whether this ACL would stop the session from reading the znode or from changing the ACL back.
     pub fn is_locked_out(&self, acl: &[Acl]) -> bool {
         !self.is_granted(acl, |entry| entry.read) || !self.is_granted(acl, |entry| entry.admin)
     }

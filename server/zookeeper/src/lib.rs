@@ -1,5 +1,7 @@
-//! Asking members: four letter words, the AdminServer, client sessions; and reading what they log. It asks over streams and addresses that are handed in, and never
-//! names `store`, `cluster` or `live`.
+//! Talks to ZooKeeper servers: four-letter commands, the AdminServer and client sessions. Also parses their logs and decodes znode data.
+//!
+//! [`session::Session`] is the entry point for znodes. Callers supply streams and addresses, so this crate depends on neither Kubernetes
+//! nor Postgres.
 
 pub mod admin_server;
 pub mod certificates;
@@ -23,11 +25,10 @@ pub mod tls;
 pub mod validity;
 pub mod znodes;
 
-/// What reading znodes keeps between two pages: sessions, and names of children.
+/// The sessions and child names that requests share.
 #[derive(Debug, Default)]
 pub struct Browsing {
     /// At most one session per ensemble and credentials.
     pub sessions: session::Sessions,
-    /// Lists of names.
     pub names: znodes::NamesCache,
 }

@@ -1,5 +1,7 @@
-//! What a server's log says of why it does not serve, by lines that real servers wrote just before they ended, or again and again while they stayed out.
-//! Only what is known is taken from it: the rest may hold anything.
+//! Diagnoses from a server's log why it isn't serving. The patterns are lines that real servers logged just before exiting, or repeatedly
+//! while they couldn't join.
+//!
+//! Only recognised values are extracted, because the rest of a log can contain anything.
 
 mod entries;
 mod json;
@@ -15,7 +17,7 @@ pub use self::{
     secrets::{MASK, masked},
 };
 
-/// What explains the failure, wherever it stands.
+/// Messages that identify the root cause, wherever they appear in the log.
 const CAUSES: [(&str, ServerFault); 11] = [
     ("No space left on device", ServerFault::DiskFull { volumes: Vec::new() }),
     ("Disk quota exceeded", ServerFault::DiskFull { volumes: Vec::new() }),
@@ -29,16 +31,16 @@ const CAUSES: [(&str, ServerFault); 11] = [
     ("Unable to start AdminServer", ServerFault::AdminPortTaken),
     ("CertificateExpiredException", ServerFault::CertificateExpired),
 ];
-/// What only says that something failed, for reasons that no line above names.
+/// Generic failure messages, used only if no root cause is found.
 const OUTCOMES: [(&str, ServerFault); 3] = [
     ("Unable to access datadir", ServerFault::DataForbidden),
     ("Unable to load database on disk", ServerFault::DataBroken),
     ("Invalid config, exiting abnormally", ServerFault::ConfigInvalid),
 ];
-/// A host name or address, with its port: anything longer is none.
+/// The maximum length of a host name or address, including the port.
 const LONGEST_ADDRESS: usize = 300;
 
-/// Reads the last lines of a log, the newest of each kind.
+/// Extracts the fault and the unreachable peers from the tail of a log. The newest line of each kind wins.
 pub fn read(log: &str) -> LastWords {
     let log = &json::flatten(log);
     let known = |table: &[(&str, ServerFault)]| {
@@ -68,13 +70,14 @@ fn unlisted(line: &str) -> Option<ServerFault> {
     Some(id).filter(|id| is_number(id)).map(|id| ServerFault::IdUnlisted { id: id.to_owned() })
 }
 
-/// A client's oversized request is logged as "Len error" instead.
+/// Detects an oversized transaction. A client's oversized request is logged as "Len error" instead.
 fn too_large(line: &str) -> Option<ServerFault> {
     let bytes = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
     Some(ServerFault::TransactionTooLarge { bytes })
 }
 
-/// A server listens where its list says that its ID is. That name may not resolve, or may resolve to another pod.
+/// Detects a failure to bind. A server listens on the address that its server list gives for its ID, and that name might not resolve, or
+/// might resolve to another pod.
 fn cannot_listen(log: &str) -> Option<ServerFault> {
     let lines: Vec<&str> = log.lines().collect();
     let is_failure = |line: &str| line.contains("Cannot assign requested address") || line.contains("SocketException: Unresolved address");
@@ -88,7 +91,7 @@ fn cannot_listen(log: &str) -> Option<ServerFault> {
     })
 }
 
-/// `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`.
+/// Parses a line such as `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`.
 fn tried(line: &str) -> Option<Unreached> {
     let (myid, address) = line.split_once("Cannot open ")?.1.split_once("channel to ")?.1.split_once(" at election address ")?;
     let (host, address, _) = place(address)?;
@@ -96,8 +99,8 @@ fn tried(line: &str) -> Option<Unreached> {
     Some(Unreached { myid: myid.parse().ok()?, host, address })
 }
 
-/// Host, address and port as Java writes them: `zk-1.zk/10.0.0.7:3888`, `/10.0.0.7:3888`, and for a name that does not resolve `zk-1.zk/<unresolved>:3888` or, by
-/// older versions, `zk-1.zk:3888`.
+/// Parses a Java socket address into host, IP address and port: `zk-1.zk/10.0.0.7:3888` or `/10.0.0.7:3888`. An unresolved name appears as
+/// `zk-1.zk/<unresolved>:3888`, or as `zk-1.zk:3888` in older versions.
 fn place(text: &str) -> Option<(String, Option<String>, String)> {
     let whole = text.split_whitespace().next().filter(|word| word.len() <= LONGEST_ADDRESS)?;
     let (place, port) = whole.rsplit_once(':').filter(|(_, port)| is_number(port))?;
@@ -117,7 +120,7 @@ mod tests {
 
     use super::*;
 
-    /// Written by servers of 3.9.4 that were made to fail in that way.
+    /// Logs of ZooKeeper 3.9.4 servers, each with the named fault injected.
     const SEEN: [(&str, &str); 17] = [
         ("admin-port-taken", include_str!("fixtures/log/admin-port-taken.txt")),
         ("certificate-expired", include_str!("fixtures/log/certificate-expired.txt")),

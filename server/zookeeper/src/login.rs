@@ -1,4 +1,4 @@
-//! Whether a password makes a client the super-user. An object only claims that one is set; a login shows whether any member heeds it.
+//! Verifies the super-user password. A Kubernetes object only claims that one is set; logging in shows whether a member accepts it.
 
 use std::time::Duration;
 
@@ -7,10 +7,11 @@ use zookeeper_client::Client;
 
 use super::session::Hosts;
 
-/// The time for one member: a session, and the question who one is.
+/// The time allowed per member to open a session and query its identities.
 const LIMIT: Duration = Duration::from_secs(3);
 
-/// Whether the password is the super-user's, by the first member that says (ZooKeeper 3.7 and newer); `None` where none does.
+/// Returns whether this is the super-user's password, according to the first member that can report it (ZooKeeper 3.7 and later). Returns
+/// `None` if none does.
 pub async fn makes_super(hosts: &Hosts, password: &str) -> Option<bool> {
     for host in &hosts.hosts {
         let address = host.address.to_string();
@@ -24,6 +25,7 @@ pub async fn makes_super(hosts: &Hosts, password: &str) -> Option<bool> {
 async fn asked(address: &str, password: &str) -> Result<bool, zookeeper_client::Error> {
     let identity = format!("super:{password}");
     let client = Client::connector().with_fail_eagerly().with_auth("digest", identity.as_bytes()).connect(address).await?;
-    // Whoever gives the password of `-Dzookeeper.DigestAuthenticationProvider.superDigest` has an identity of the scheme `super` beside that of `digest`.
+    // A client that sends the password of `-Dzookeeper.DigestAuthenticationProvider.superDigest` gets a `super` identity in addition to its
+    // `digest` one.
     Ok(client.list_auth_users().await?.iter().any(|user| user.scheme() == "super"))
 }

@@ -1,27 +1,27 @@
-//! The answer to `mntr` and the same keys from the AdminServer's `monitor`. Servers tell four hundred keys and every client namespace adds
-//! more: only those that the model has are read, the rest is dropped unseen.
+//! Parses the response to `mntr`, and the same keys from the AdminServer's `monitor` command.
+//!
+//! Servers report about 400 keys, and every client namespace adds more. Only those in the model are parsed.
 
 use menagerie_model::ensemble::member::Mntr;
 
 use super::refusal::{self, Refusal};
 
-/// What a server answered to `mntr`.
+/// A server's response to `mntr`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
-    /// The keys we read.
     Mntr(Box<Mntr>),
-    /// It runs without a leader, or is not yet in step with one.
+    /// The server has no leader, or hasn't synced with it yet.
     NotServing,
     /// `mntr` is not on the whitelist (the default from 3.5.3 on).
     NotWhitelisted,
 }
 
-/// The text is not an answer of a ZooKeeper server.
+/// The error for text that isn't a ZooKeeper response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an answer to mntr: {0:?}")]
 pub struct NotMntr(pub String);
 
-/// Reads the answer: a key and a value a line, parted by the first tab.
+/// Parses a response. Each line has a key and a value, separated by the first tab.
 pub fn parse(text: &str) -> Result<Reply, NotMntr> {
     match refusal::read(text) {
         Some(Refusal::NotServing) => return Ok(Reply::NotServing),
@@ -35,12 +35,12 @@ pub fn parse(text: &str) -> Result<Reply, NotMntr> {
     Ok(Reply::Mntr(collect(pairs).into()))
 }
 
-/// Whether the text is one of the short answers. A full one has no last key to wait for: it ends with a silence.
+/// Returns whether the text is a complete refusal. A normal response has no final key to wait for, so it ends when the stream goes idle.
 pub fn complete(text: &str) -> bool {
     refusal::complete(text)
 }
 
-/// Folds keys without their `zk_` prefix.
+/// Builds the metrics from key-value pairs. The keys must not have the `zk_` prefix.
 pub fn collect<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut mntr = Mntr::default();
     let mut synced_followers = None;
@@ -69,12 +69,13 @@ pub fn collect<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             _ => {}
         }
     }
-    // The leader counts followers without a vote among the synced ones: joiners, and servers that a reconfig has removed.
+    // The leader's count of synced followers includes non-voting ones: joining servers, and those that a reconfig has removed.
     mntr.synced_voters = synced_followers.map(|all| all.saturating_sub(mntr.synced_non_voting.unwrap_or(0)));
     mntr
 }
 
-/// A count: whole in the default provider, `2.24634122E8` in the Prometheus one, where `NaN` says that there is none.
+/// Parses a count. The default metrics provider writes integers. The Prometheus provider writes floats such as `2.24634122E8`, and `NaN`
+/// for no value.
 fn count(value: &str) -> Option<u64> {
     let number: f64 = value.trim().parse().ok()?;
     (number.is_finite() && number >= 0.0).then_some(number as u64)

@@ -15,7 +15,7 @@ pub struct NameList {
     rest: Option<NameRange>,
 }
 
-/// The names that a listing asks for. The default is all of them.
+/// The range of names to list. The default covers all names.
 #[derive(Clone, Debug, Default)]
 pub struct NameRange {
     first: String,
@@ -35,7 +35,7 @@ impl NameRange {
     }
 }
 
-/// The place of one name in the buffer.
+/// The position of one name in the buffer.
 #[derive(Clone, Copy, Debug)]
 struct Span {
     start: u32,
@@ -80,7 +80,7 @@ impl NameList {
         self.range(0..self.len())
     }
 
-    /// Returns the names at these indexes, as far as there are any.
+    /// Returns the names at these indexes, ignoring indexes past the end.
     pub fn range(&self, indexes: Range<usize>) -> impl Iterator<Item = &str> {
         self.spans.iter().take(indexes.end).skip(indexes.start).map(|span| self.name(*span))
     }
@@ -115,7 +115,7 @@ impl<S: AsRef<str>> FromIterator<S> for NameList {
     }
 }
 
-/// Receives the names of a znode's children, in no order.
+/// Receives the names of a znode's children, in arbitrary order.
 pub trait NameSink: Send + 'static {
     fn add(&mut self, name: &str);
 }

@@ -1,6 +1,8 @@
-//! Changing who votes: one short session, one `reconfig` for all who join or leave, always against the version that was read. It decides nothing:
-//! whether a server may join or leave is the plan's to say. Only what ZooKeeper itself answered is a refusal; after anything else the configuration
-//! has to be read again, for the change may have been made.
+//! Changes an ensemble's voters. Uses one short session and a single `reconfig` for all servers that join or leave, always conditional on
+//! the version that was read. The plan, not this module, decides whether a server may join or leave.
+//!
+//! Only an error code from ZooKeeper itself is a refusal. After any other error the change may have been applied, so the configuration must
+//! be read again.
 
 use std::{net::SocketAddr, time::Duration};
 
@@ -11,58 +13,56 @@ use zookeeper_client::{Acls, Client, CreateMode, EnsembleUpdate, Error};
 
 use super::config::{self, ConfigVersion, EnsembleConfig};
 
-/// The time for a session, and for each request on it. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4), and seconds on a slow disk.
+/// The timeout for connecting, and for each request. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4), and seconds on a slow disk.
 const LIMIT: Duration = Duration::from_secs(8);
-/// A client gives its connection up when 0.4 of this brings no answer. The session itself ends with the connection.
+/// The client drops its connection after 40% of this time without a response. The session itself ends with the connection.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
-/// What `zookeeper-client` says for `BadArguments` of `KeeperException.Code`; its own complaints have other words.
+/// The message that `zookeeper-client` gives a `BadArguments` code from the server. Its own validation errors have other messages.
 const BY_THE_SERVER: &str = "server error";
 
-/// The parent of the records of pravega's operator.
+/// The parent znode of the pravega operator's records.
 const OPERATOR_ROOT: &str = "/zookeeper-operator";
 
-/// `NewConfigNoQuorum` of `KeeperException.Code` (3.5 on).
+/// `KeeperException.Code.NewConfigNoQuorum`, since 3.5.
 const NEW_CONFIG_NO_QUORUM: i32 = -13;
-/// `ReconfigInProgress` of `KeeperException.Code` (3.5 on).
+/// `KeeperException.Code.ReconfigInProgress`, since 3.5.
 const RECONFIG_IN_PROGRESS: i32 = -14;
 
-/// Why the configuration could not be read or changed.
+/// A failure to read or change the configuration.
 #[derive(Debug, thiserror::Error)]
 pub enum ReconfigError {
-    /// Somebody changed the configuration since it was read.
     #[error("the configuration is another one by now (BadVersion)")]
     BadVersion,
-    /// Fewer than a majority of the new configuration's voters are in step with the leader.
+    /// Fewer than a majority of the new configuration's voters are in sync with the leader.
     #[error("no majority of the new configuration is in step (NewConfigNoQuorum)")]
     NewConfigNoQuorum,
-    /// The password is not the super-user's, or there is none.
+    /// The super-user password is wrong or missing.
     #[error("not the super-user (NoAuth)")]
     NoAuth,
     /// `reconfigEnabled` is false.
     #[error("reconfig is switched off (ReconfigDisabled)")]
     Disabled,
-    /// Another one is under way.
     #[error("another reconfig is under way (ReconfigInProgress)")]
     InProgress,
-    /// The server knows no reconfig: it is older than 3.5, or standalone.
+    /// The server is older than 3.5, or standalone.
     #[error("the server knows no reconfig (Unimplemented)")]
     Unimplemented,
-    /// The new configuration makes no sense to the server.
+    /// The server considers the new configuration invalid.
     #[error("the server refused the new configuration (BadArguments)")]
     BadArguments,
-    /// `/zookeeper/config` holds no configuration that can be understood.
+    /// `/zookeeper/config` is empty or can't be parsed.
     #[error("no configuration to read")]
     NoConfig,
-    /// The answer was lost: whether the change was made must be read again.
+    /// The response was lost. Read the configuration again to see whether the change was applied.
     #[error("no answer: read the configuration again")]
     Lost(#[source] Option<Error>),
-    /// Another of ZooKeeper's own codes.
+    /// Any other ZooKeeper error code.
     #[error("the server refused the reconfig")]
     Other(#[source] Error),
 }
 
 impl ReconfigError {
-    /// ZooKeeper's own word, for an operation's page.
+    /// Returns ZooKeeper's name for the error, which an operation's page shows.
     pub const fn word(&self) -> &'static str {
         match self {
             ReconfigError::BadVersion => "BadVersion",
@@ -78,12 +78,12 @@ impl ReconfigError {
         }
     }
 
-    /// Whether looking and trying again may help: nothing is wrong with the request itself.
+    /// Returns whether the request itself is valid, so that rereading the configuration and retrying may succeed.
     pub const fn passes(&self) -> bool {
         matches!(self, ReconfigError::BadVersion | ReconfigError::InProgress | ReconfigError::Lost(_) | ReconfigError::NewConfigNoQuorum)
     }
 
-    /// Whether ZooKeeper said so. Otherwise nobody knows yet whether the change was made.
+    /// Returns whether ZooKeeper responded. Otherwise it isn't known yet whether the change was applied.
     pub const fn is_answer(&self) -> bool {
         !matches!(self, ReconfigError::Lost(_))
     }
@@ -96,19 +96,20 @@ pub struct SuperUser {
 }
 
 impl SuperUser {
-    /// Signs in through the first member that takes the session. A wrong password shows only at the first change, as [`ReconfigError::NoAuth`].
+    /// Connects through the first member that accepts the session. A wrong password is only detected by the first change, as
+    /// [`ReconfigError::NoAuth`].
     pub async fn sign_in(members: &[SocketAddr], password: &SecretString) -> Result<Self, ReconfigError> {
         Self::open(members, Some(password)).await
     }
 
-    /// A session of nobody in particular, for members that check no ACL (`skipACL=yes`): they let anybody change the configuration.
+    /// Connects without credentials. Members that check no ACLs (`skipACL=yes`) let any client change the configuration.
     pub async fn anybody(members: &[SocketAddr]) -> Result<Self, ReconfigError> {
         Self::open(members, None).await
     }
 
     async fn open(members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
         if members.is_empty() {
-            // While a leader hands over nobody serves.
+            // No member is serving during a leader handover.
             return Err(ReconfigError::Lost(Some(Error::NoHosts)));
         }
         let hosts = members.iter().map(SocketAddr::to_string).collect::<Vec<_>>().join(",");
@@ -119,21 +120,24 @@ impl SuperUser {
         Ok(Self { client: answer(connector.connect(&hosts)).await? })
     }
 
-    /// The configuration as the leader has it.
+    /// Syncs with the leader and reads the configuration.
     pub async fn config(&self) -> Result<EnsembleConfig, ReconfigError> {
         answer(self.client.sync("/zookeeper/config")).await?;
         let (data, _) = answer(self.client.get_config()).await?;
         read(&data)
     }
 
-    /// Gives servers their votes, all in one commit. Each of `lines` is a whole line: `server.4=host:2888:3888:participant;2181`. Servers that join
-    /// should already follow without a vote: ZooKeeper only asks that a majority of the new configuration is in step.
+    /// Adds voters in a single commit. Each of `lines` is a full server line: `server.4=host:2888:3888:participant;2181`.
+    ///
+    /// Joining servers should already be non-voting followers, because ZooKeeper only requires a majority of the new configuration to be in
+    /// sync.
     pub async fn add_voters(&self, lines: &[String], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
         self.change(lines, &[], from).await
     }
 
-    /// Takes the votes of servers, all in one commit. They go on running as followers without one until they are stopped. Where the leader is
-    /// among them it hands over first, which cuts this session: the answer is lost then.
+    /// Removes voters in a single commit. They run as non-voting followers until they are stopped.
+    ///
+    /// If the leader is among them, it hands over first. That disconnects this session, and the response is lost.
     pub async fn remove_voters(&self, myids: &[MyId], from: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
         self.change(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), from).await
     }
@@ -173,8 +177,8 @@ async fn answer<T>(asked: impl Future<Output = Result<T, Error>>) -> Result<T, R
     timeout(LIMIT, asked).await.map_err(|_| ReconfigError::Lost(None))?.map_err(meaning)
 }
 
-/// Only ZooKeeper's own codes are refusals. Whatever else the client says (a connection that was lost or too slow, no hosts, an address that it
-/// cannot read, words of its own) leaves open whether the change was made.
+/// Maps a client error. Only ZooKeeper's own codes are refusals. After any other error (a lost or slow connection, no hosts, an invalid
+/// address, an error within the library) it is unknown whether the change was applied.
 fn meaning(error: Error) -> ReconfigError {
     match error {
         Error::BadVersion => ReconfigError::BadVersion,

@@ -1,22 +1,21 @@
-//! What a server says in place of an answer to a four letter word.
+//! Recognises the messages with which a server refuses a four-letter word.
 
-/// Said by all versions while they have no leader, or are not yet in step with one.
+/// Sent by all versions while they have no leader, or haven't synced with it yet.
 pub const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
-/// The end of what is said to a word that is not on the whitelist (3.4.10 on).
+/// The end of the response to a word that isn't on the whitelist, since 3.4.10.
 const NOT_WHITELISTED: &str = "is not executed because it is not in the whitelist.";
-/// A refusal is one line; what is longer is an answer, and is not searched for one.
+/// A refusal is one line. Longer text is a normal response, and isn't searched.
 const LONGEST: usize = 256;
 
-/// Why a server does not answer.
+/// The reason why a server refused a four-letter word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// It has no leader, or is not yet in step with one.
+    /// The server has no leader, or hasn't synced with it yet.
     NotServing,
-    /// The word is not on its whitelist.
     NotWhitelisted,
 }
 
-/// The refusal that a text is, if it is one.
+/// Parses a refusal. Returns `None` for any other text.
 pub fn read(text: &str) -> Option<Refusal> {
     if text.len() > LONGEST {
         None
@@ -27,7 +26,7 @@ pub fn read(text: &str) -> Option<Refusal> {
     }
 }
 
-/// Whether the text is a refusal, to its end.
+/// Returns whether the text is a refusal, including its final newline.
 pub fn complete(text: &str) -> bool {
     text.ends_with('\n') && read(text).is_some()
 }

@@ -1,9 +1,11 @@
-//! A relay on loopback that each session goes through. It makes up for three things that zookeeper-client 0.11 lacks, and passes everything else.
+//! A loopback relay that each session goes through. It adds three features that zookeeper-client 0.11 lacks, and forwards everything else
+//! unchanged.
 //!
-//! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null. In a reply with null data,
-//!   the stat gets the length -1.
-//! - **A limit on replies.** Nobody knows the sizes of znodes before a multi-read, and the library would hold a reply of any size twice. Data beyond
-//!   a [`DataBudget`] is left out, while the stat keeps its length. Names of children beyond it become empty.
+//! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null.
+//!   In a reply with null data, the stat's data length becomes -1.
+//! - **A limit on replies.** Znode sizes are unknown before a multi-read, and the library would hold two copies of a
+//!   reply of any size. Data beyond a [`DataBudget`] is omitted, but the stat keeps its length. Child names beyond
+//!   the budget become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
 
 mod frame;
@@ -40,14 +42,14 @@ const NULL: i32 = -1;
 /// A reply starts with xid, zxid and error code.
 const REPLY_HEADER_BYTES: usize = 16;
 const STAT_BYTES: usize = 68;
-/// Far above any request of Menagerie's.
+/// Far larger than any request that Menagerie sends.
 const MAX_REQUEST_BYTES: usize = 32 << 20;
 const BUFFER_BYTES: usize = 64 << 10;
-/// The data in one reply, unless its first znode alone has more.
+/// The data limit for one reply. Only its first znode can exceed it.
 pub const MAX_REPLY_DATA_BYTES: usize = 1 << 20;
 
 static PLACEHOLDER: LazyLock<String> = LazyLock::new(|| hex::encode(rand::random::<[u8; 16]>()));
-/// Finds the placeholder with its length of 32 before it.
+/// Matches the placeholder and its length prefix of 32.
 static ENCODED_PLACEHOLDER: LazyLock<Result<Regex, regex::Error>> =
     LazyLock::new(|| Regex::new(&format!(r"\x00\x00\x00\x20{}", *PLACEHOLDER)));
 
@@ -61,17 +63,17 @@ pub fn from_wire(data: Vec<u8>, stat: &Stat) -> Option<Vec<u8>> {
     (stat.data_length != NULL).then_some(data)
 }
 
-/// Whether the data that belongs to this stat was left out of the reply.
+/// Returns whether the relay omitted this znode's data from the reply.
 pub const fn is_omitted(data: &[u8], stat: &Stat) -> bool {
     data.is_empty() && stat.data_length > 0
 }
 
-/// Whether names were left out of this list of children.
+/// Returns whether the relay omitted names from this list of children.
 pub fn has_omitted_names(names: &[String]) -> bool {
     names.iter().any(String::is_empty)
 }
 
-/// Decides which data one reply carries. The first always fits, so a reader that asks again makes progress.
+/// The data allowance of one reply. The first znode always fits, so a reader that retries makes progress.
 #[derive(Default)]
 pub struct DataBudget {
     used_bytes: usize,
@@ -89,7 +91,7 @@ impl DataBudget {
     }
 }
 
-/// A listener on loopback that leads to one server. Open connections outlive it, so that a client can still close its session.
+/// A loopback listener that forwards to one server. Open connections outlive it, so that a client can still close its session.
 pub struct Relay {
     pub address: SocketAddr,
     pub listings: Arc<Listings>,
@@ -114,12 +116,12 @@ impl Relay {
 
 /// A request whose reply the relay changes.
 enum PendingRead {
-    /// One with this operation code, whose reply must fit a [`DataBudget`].
+    /// A read with this operation code, whose reply must fit a [`DataBudget`].
     Limited(i32),
     Listing(OnName),
 }
 
-/// The unanswered ones, by xid.
+/// The reads that await a reply, by xid.
 type PendingReads = Mutex<HashMap<i32, PendingRead>>;
 
 async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings>) -> io::Result<()> {
@@ -210,7 +212,7 @@ fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
     bytes.get(offset..)?.first_chunk().copied().map(i32::from_be_bytes)
 }
 
-/// Whether the next frame can be read without waiting, so that both can leave in one write.
+/// Returns whether the next frame is fully buffered, so that it can share a write with the current one.
 fn has_whole_frame(buffered: &[u8]) -> bool {
     int_at(buffered, 0).is_some_and(|length| buffered.len() - 4 >= length.cast_unsigned() as usize)
 }

@@ -1,5 +1,7 @@
-//! Client sessions for znodes: at most one per ensemble and credentials, opened when somebody browses, closed when nobody did for a while, and made
-//! anew when it ended or its connection broke. It reads through members whose addresses are handed in.
+//! A pool of client sessions for znode access, with at most one per ensemble and set of credentials.
+//!
+//! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection. The caller supplies the
+//! members' addresses.
 
 use std::{
     any::Any,
@@ -23,32 +25,31 @@ use zookeeper_client::{Client, Connector, Error, SaslOptions, SessionState};
 
 use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
-/// A session that nobody used for so long is closed.
+/// A session that is unused for this long is closed.
 const IDLE: Duration = Duration::from_secs(60);
-/// The time for a member to take a session. It is a write of the whole ensemble: 3.5 ms usually, 18 ms at worst (3.8).
+/// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
 const CONNECT: Duration = Duration::from_secs(2);
-/// The time for finding a way to a member and a session through it, all members tried.
+/// The total timeout for finding routes to the members and trying each of them.
 const OPEN: Duration = Duration::from_secs(3);
-/// More time for both by TLS: a server's first handshake takes seconds, and the port without TLS, tried next, knows no certificate.
+/// Added to both timeouts for TLS. A server's first handshake takes seconds, and the plaintext port, which is tried next, can't
+/// authenticate by certificate.
 const HANDSHAKE: Duration = Duration::from_secs(6);
-/// How soon the ensemble forgets the session of a panel that died. After two fifths of it without an answer the connection counts as lost, and a large
-/// transaction on a slow disk takes seconds.
+/// The time until the ensemble expires the session of a crashed replica. It must allow for a large transaction on a slow disk, which takes
+/// seconds: the connection counts as lost after 40% of this time without a response.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A member that a session may go through.
+/// A member that a session can connect to.
 #[derive(Clone, Debug)]
 pub struct Host {
-    /// The pod.
     pub pod: String,
-    /// Where it takes connections, as seen from here.
+    /// The address at which this replica can reach the member.
     pub address: SocketAddr,
-    /// Whether the way there is by TLS.
     pub by_tls: bool,
-    /// Whether it answers many reads in one request: since 3.6.
+    /// Multi-reads need ZooKeeper 3.6 or later.
     pub reads_many: bool,
 }
 
-/// Members to try in order, and whatever must live as long as their addresses (a bridge through a port-forward).
+/// The members to try, and the resources that keep their addresses valid, such as a port-forward bridge.
 pub struct Hosts {
     /// In order of preference.
     pub hosts: Vec<Host>,
@@ -56,19 +57,18 @@ pub struct Hosts {
     pub keep: Box<dyn Any + Send + Sync>,
 }
 
-/// What a new session needs.
+/// The parameters of a new session.
 pub struct Opening {
-    /// Where it goes.
     pub hosts: Hosts,
-    /// Who it says it is, each with its password.
+    /// The credentials to authenticate with, and their passwords.
     pub logins: Vec<(Credential, SecretString)>,
 }
 
-/// No member took the session.
+/// A failure to open a session with any member.
 #[derive(Debug, thiserror::Error)]
 #[error("no member took the session")]
 pub struct NoSession {
-    /// What the last one said, where there was one.
+    /// The error from the last member that was tried, if any.
     source: Option<Error>,
     tls: Option<TlsFault>,
 }
@@ -78,17 +78,17 @@ impl NoSession {
         Self { source, tls: None }
     }
 
-    /// The same, with what is known of the way there.
+    /// Attaches the error of the TLS connection, if any.
     pub fn by_tls(self, tls: Option<TlsFault>) -> Self {
         Self { tls, ..self }
     }
 
-    /// Why there is no way in by TLS, where that is why.
+    /// Returns the TLS error that prevented the connection, if any.
     pub const fn tls(&self) -> Option<TlsFault> {
         self.tls
     }
 
-    /// Whether the ensemble refused whoever came, and not the session.
+    /// Returns whether the ensemble rejected the credentials.
     pub const fn is_refusal(&self) -> bool {
         matches!(self.source, Some(Error::AuthFailed))
     }
@@ -99,12 +99,11 @@ impl NoSession {
 pub struct Session {
     pub(super) client: Client,
     pub(super) relay: Arc<Relay>,
-    /// The pod that it goes through.
+    /// The pod that the session is connected to.
     pub pod: String,
     pub(super) reads_many: bool,
-    /// The credentials that it is for.
     pub known_as: KnownAs,
-    /// The names by which the ensemble knows it.
+    /// The user names that the session has authenticated as.
     pub names: Arc<[String]>,
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
@@ -134,7 +133,8 @@ impl fmt::Debug for Sessions {
 }
 
 impl Sessions {
-    /// The ensemble's session with these credentials, opened anew where there is none that works. Who comes while it is being opened waits for it.
+    /// Returns the ensemble's session for these credentials, and opens one if none is connected. Concurrent callers wait while it is being
+    /// opened.
     pub async fn get(&self, name: &EnsembleName, known_as: KnownAs, open: impl AsyncFnOnce() -> Opening) -> Result<Session, NoSession> {
         let slot = self.slot((name.clone(), known_as.clone()));
         let mut place = slot.lock().await;
@@ -153,7 +153,7 @@ impl Sessions {
         Ok(session)
     }
 
-    /// Closes an ensemble's sessions: it is gone, or one did not answer.
+    /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped responding.
     pub fn forget(&self, name: &EnsembleName) {
         self.slots.write().unwrap_or_else(PoisonError::into_inner).retain(|(ensemble, _), _| ensemble != name);
     }
@@ -166,7 +166,7 @@ impl Sessions {
     }
 }
 
-/// Whether requests have a chance. One that lost its connection would come back by itself, but perhaps through an address that is no more.
+/// Returns whether the session is usable. A disconnected one would reconnect by itself, but its address may be stale.
 fn works(session: &Session) -> bool {
     matches!(session.client.state(), SessionState::SyncConnected | SessionState::ConnectedReadOnly)
 }
@@ -208,12 +208,12 @@ fn signed_in(connector: Connector, (credential, password): &(Credential, SecretS
     match credential.scheme {
         Scheme::Sasl => connector.with_sasl(SaslOptions::digest_md5(user, password.to_owned())),
         Scheme::Digest | Scheme::Super => connector.with_auth("digest", format!("{user}:{password}").as_bytes()),
-        // The way there tells it.
+        // The TLS connection presents the certificate.
         Scheme::Tls => connector,
     }
 }
 
-/// Ends with the session that it watches; the next session brings its own watcher.
+/// Closes the slot's session once it is idle, then exits. Each new session spawns its own task.
 async fn close_when_idle(slot: Arc<Slot>) {
     let slot = Arc::downgrade(&slot);
     let mut look_at = Instant::now() + IDLE;

@@ -1,27 +1,27 @@
-//! The answer to `srvr`, the one word that every server from 3.4 to 3.9 answers by default. Pure text to values.
+//! Parses the response to `srvr`, the only four-letter word that every server from 3.4 to 3.9 allows by default. Does no I/O.
 
 use menagerie_core::observed::Mode;
 use menagerie_model::{Zxid, ensemble::member::Srvr};
 
 use super::refusal::{self, Refusal};
 
-/// What a server answered to `srvr`.
+/// A server's response to `srvr`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
-    /// It serves, or at least reads (`Mode: read-only`).
+    /// The server is serving, though possibly only reads (`Mode: read-only`).
     Serving(Mode, Srvr),
-    /// It runs without a leader, or is not yet in step with one.
+    /// The server has no leader, or hasn't synced with it yet.
     NotServing,
-    /// Someone took `srvr` off the whitelist.
+    /// `srvr` was removed from the whitelist.
     NotWhitelisted,
 }
 
-/// The text is not an answer of a ZooKeeper server.
+/// The error for text that isn't a ZooKeeper response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an answer to srvr: {0:?}")]
 pub struct NotSrvr(pub String);
 
-/// Reads the answer. Lines that it does not know are passed over, so that later versions may add some.
+/// Parses a response. Ignores unknown lines, which later versions may add.
 pub fn parse(text: &str) -> Result<Reply, NotSrvr> {
     match refusal::read(text) {
         Some(Refusal::NotServing) => return Ok(Reply::NotServing),
@@ -31,7 +31,7 @@ pub fn parse(text: &str) -> Result<Reply, NotSrvr> {
     serving(text).ok_or_else(|| NotSrvr(text.chars().take(80).collect()))
 }
 
-/// Whether the text already holds everything that is read of it. The leader's `Proposal sizes` line comes after the end that counts.
+/// Returns whether the text has every line that [`parse`] needs. Doesn't wait for the leader's trailing `Proposal sizes` line.
 pub fn complete(text: &str) -> bool {
     let counted = text.rsplit_once("\nNode count: ").is_some_and(|(_, rest)| rest.contains('\n'));
     counted || refusal::complete(text)
@@ -52,7 +52,7 @@ fn serving(text: &str) -> Option<Reply> {
     Some(Reply::Serving(mode(field("Mode:")?)?, srvr))
 }
 
-/// A server's mode by its word (`Mode:` here, `server_state` in the AdminServer).
+/// Parses the value of `Mode:`, or of the AdminServer's `server_state`.
 pub fn mode(word: &str) -> Option<Mode> {
     match word {
         "leader" => Some(Mode::Leader),
@@ -64,12 +64,12 @@ pub fn mode(word: &str) -> Option<Mode> {
     }
 }
 
-/// The number alone: releases write `3.9.4-<commit>, built on …`, Debian `3.8.0-${mvngit.commit.id}, built on …`.
+/// Extracts the version number. Releases write `3.9.4-<commit>, built on …`, and Debian writes `3.8.0-${mvngit.commit.id}, built on …`.
 pub fn version(text: &str) -> String {
     text.split(['-', ',', ' ']).next().unwrap_or_default().to_owned()
 }
 
-/// Whole numbers before 3.5, with a fraction for the average since.
+/// Parses `min/avg/max`. All are integers before 3.5; since then the average has a fraction.
 fn latency(text: &str) -> Option<(f64, f64, f64)> {
     let mut parts = text.split('/').map(|part| part.trim().parse::<f64>().ok().filter(|ms| ms.is_finite()));
     Some((parts.next()??, parts.next()??, parts.next()??))

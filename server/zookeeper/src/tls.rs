@@ -1,4 +1,5 @@
-//! Client ports that speak TLS. Such a port says nothing to a plain four letter word, so the first byte of its answer to a greeting tells it apart.
+//! Detects and connects to TLS client ports. Such a port doesn't respond to a plaintext four-letter word, so it is identified by the first
+//! byte of its response to a `ClientHello`.
 
 use std::{io, net::Ipv4Addr, sync::Arc, time::Duration};
 
@@ -14,10 +15,10 @@ use tokio::{
 };
 use tokio_rustls::{TlsConnector, client::TlsStream};
 
-/// Records of TLS: an alert, and a part of the handshake.
+/// The TLS record types for alert and handshake.
 const RECORDS: [u8; 2] = [21, 22];
 
-/// Greets the server; `None` where it does not answer within the limit. One that hangs up speaks something else.
+/// Sends a `ClientHello`, and returns whether the server responds with TLS, or `None` on timeout. A closed connection counts as not TLS.
 pub async fn answers(mut stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Option<bool> {
     let greeting = greeting()?;
     let asked = async {
@@ -28,9 +29,9 @@ pub async fn answers(mut stream: impl AsyncRead + AsyncWrite + Unpin, limit: Dur
     timeout(limit, asked).await.ok().map(|first| first.is_some_and(|first| RECORDS.contains(&first)))
 }
 
-/// Begins TLS for four letter words, with stored certificates if there are any.
+/// Opens a TLS connection for four-letter words, using the stored certificates if there are any.
 ///
-/// Without them any server is believed, as at a plain port: a poll sends no secret.
+/// Without them the server isn't verified, just as on a plaintext port. A poll sends no secrets.
 pub async fn connect<S: AsyncRead + AsyncWrite + Unpin>(stream: S, stored: Option<Arc<ClientConfig>>) -> io::Result<TlsStream<S>> {
     let anonymous = || ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(AnyServer)).with_no_client_auth();
     let connector = TlsConnector::from(stored.unwrap_or_else(|| Arc::new(anonymous())));

@@ -1,4 +1,4 @@
-//! For how long a member's certificate counts. It is read from a handshake that is broken off then: nobody is believed, and nothing is sent.
+//! Reads the validity period of a member's certificate. The handshake is then aborted, so the server is never trusted and no data is sent.
 
 use std::{
     sync::{Arc, OnceLock},
@@ -19,7 +19,7 @@ use tokio::{
 use tokio_rustls::TlsConnector;
 use x509_cert::{Certificate, der::Decode, time::Time};
 
-/// Of the certificate that the port shows; nothing where it shows none within the limit.
+/// Returns the validity period of the port's certificate, or `None` if it presents none in time.
 pub async fn shown(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration) -> Option<Validity> {
     let reader = Arc::new(Reader::default());
     let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(reader.clone()).with_no_client_auth();
@@ -27,7 +27,7 @@ pub async fn shown(stream: impl AsyncRead + AsyncWrite + Unpin, limit: Duration)
     reader.0.get().copied().flatten()
 }
 
-/// Notes a certificate, and refuses it.
+/// A verifier that records a certificate's validity period, then rejects it.
 #[derive(Debug, Default)]
 struct Reader(OnceLock<Option<Validity>>);
 

@@ -1,4 +1,4 @@
-//! Znodes over a session: stats, names of children, data, ACLs, whole trees, watches, and writes.
+//! Znode access over a session: stats, children, data, ACLs, tree walks, watches and writes.
 
 mod base64_text;
 mod cache;
@@ -31,53 +31,47 @@ use super::{
     session::Session,
 };
 
-/// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(3);
-/// The time for a list of children, which may have millions.
+/// The timeout for listing children, of which there can be millions.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
-/// The memory for one parent's names during a walk. A longer list is asked for again, for each part of this size.
+/// The memory limit for one parent's names during a walk. A longer list is requested again for each page of this size.
 const MAX_LIST_BYTES: usize = 8 << 20;
 const STATS_AT_ONCE: usize = 500;
 
-/// Why a znode could not be read.
+/// A failure to read a znode.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
-    /// There is no such znode.
     #[error("no such znode")]
     NoNode,
-    /// The ACL refuses.
     #[error("the ACL refuses")]
     NoAuth,
-    /// The session broke or no answer came: a new session may help.
+    /// The session failed or the request timed out. A new session may succeed.
     #[error("no answer")]
     Lost(#[source] Option<Error>),
-    /// Anything else.
     #[error("could not read the znode")]
     Other(#[source] Error),
 }
 
-/// What a server told when asked for a stat.
+/// The result of requesting a znode's stat.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Told {
-    /// The stat.
     Stat(Stat),
-    /// The ACL refuses.
+    /// The ACL denies access.
     Denied,
-    /// There is no such znode.
     Gone,
 }
 
 impl Session {
-    /// A znode's stat. 3.9.4 tells it only to who may READ, older servers tell everyone.
+    /// Reads a znode's stat. ZooKeeper 3.9.4 requires READ permission for this; older servers require none.
     pub async fn stat(&self, path: &ZnodePath) -> Result<Stat, ReadError> {
         answer(self.client.check_stat(path.as_str())).await?.map(|stat| convert::stat(&stat)).ok_or(ReadError::NoNode)
     }
 
-    /// The stats of several znodes, asked in one go, each with its own refusal. Only a broken session fails them all.
+    /// Reads the stats of several znodes with pipelined requests. Each has its own result, and only a session failure fails them all.
     pub async fn stats(&self, paths: &[ZnodePath]) -> Result<Vec<Told>, ReadError> {
         let mut stats = Vec::with_capacity(paths.len());
         for paths in paths.chunks(STATS_AT_ONCE) {
-            // Each request is sent when its future is made, so all are under way before the first answer is awaited.
+            // Each request is sent when its future is created, so all are in flight before the first response is awaited.
             let asked: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
             for answer in timeout(LIMIT, join_all(asked)).await.map_err(|_| ReadError::Lost(None))? {
                 stats.push(told(answer)?);
@@ -99,7 +93,7 @@ impl Session {
         Ok((ticket.into_sink().ok_or(ReadError::Lost(None))?, convert::stat(&stat)))
     }
 
-    /// Children by name, each with what its stat tells.
+    /// Returns the named children, each with its child count and ephemeral flag.
     pub async fn children(&self, parent: &ZnodePath, names: &[String]) -> Result<Vec<Child>, ReadError> {
         let paths: Vec<ZnodePath> = names.iter().map(|name| parent.child(name)).collect();
         let stats = self.stats(&paths).await?;
@@ -111,7 +105,7 @@ impl Session {
         Ok(names.iter().zip(stats).map(child).collect())
     }
 
-    /// How many znodes stand at and below one; nothing where the servers do not count them.
+    /// Counts a znode and its descendants. Returns `None` if the server doesn't support this, or the request fails.
     pub async fn count(&self, path: &ZnodePath) -> Option<u64> {
         if !self.reads_many {
             return None;
@@ -119,22 +113,22 @@ impl Session {
         answer(self.client.count_descendants_number(path.as_str())).await.ok().map(|below| below as u64 + 1)
     }
 
-    /// A znode's bytes. Null data counts as empty.
+    /// Reads a znode's data. Null data is returned as empty.
     pub async fn data(&self, path: &ZnodePath) -> Result<Vec<u8>, ReadError> {
         answer(self.client.get_data(path.as_str())).await.map(|(data, _)| data)
     }
 
-    /// A znode's data, `None` if it is null, with the stat that belongs to it.
+    /// Reads a znode's data (`None` if null) and the matching stat.
     pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
         answer(self.client.get_data(path.as_str())).await.map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
     }
 
-    /// A znode's ACL with its digests, as far as the server tells them: never for a person, and for the log neither.
+    /// Reads a znode's ACL, including any digests that the server reveals. Never show the result to a user or log it.
     pub async fn acl(&self, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
         Ok(self.acl_and_stat(path).await?.0)
     }
 
-    /// The same, with the znode's stat.
+    /// Reads a znode's ACL, like [`Self::acl`], and its stat.
     pub async fn acl_and_stat(&self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), ReadError> {
         answer(self.client.get_acl(path.as_str())).await.map(|(acl, stat)| (acl.iter().map(convert::acl).collect(), convert::stat(&stat)))
     }
@@ -160,8 +154,8 @@ fn meaning(error: Error) -> ReadError {
         Error::ConnectionLoss | Error::SessionExpired | Error::SessionMoved | Error::ClientClosed | Error::NoHosts | Error::Timeout => {
             ReadError::Lost(Some(error))
         }
-        // A busy server refuses, and a session that ends in the middle leaves its library with half an answer (seen under load): another
-        // session is as likely to be answered as any.
+        // A busy server throttles requests, and a session that ends mid-response leaves the library with partial data (seen under load). A
+        // new session may succeed in both cases.
         Error::Throttled | Error::RuntimeInconsistent | Error::UnexpectedError(_) | Error::UnmarshalError { .. } | Error::Custom(_) => {
             ReadError::Lost(Some(error))
         }

@@ -1,4 +1,4 @@
-//! The JSON of the AdminServer's commands, read. Pure.
+//! Parses the AdminServer's JSON responses.
 
 use std::collections::BTreeMap;
 
@@ -59,13 +59,13 @@ struct Limits {
     max_client_cnxns: i32,
 }
 
-/// Connections that the server takes from one address; 0 is no limit.
+/// Parses `maxClientCnxns`; 0 is unlimited.
 pub fn most_per_address(body: &[u8]) -> Result<u32, AdminError> {
     let limits = read::<Limits>(body)?;
     Ok(limits.map_or(0, |limits| limits.max_client_cnxns.max(0).unsigned_abs()))
 }
 
-/// What the server runs with; `None` while it does not serve.
+/// Parses the running settings; `None` while the server does not serve.
 pub fn conf(body: &[u8]) -> Result<Option<Conf>, AdminError> {
     let Some(told) = read::<Configuration>(body)? else { return Ok(None) };
     let settings = [told.tick_time, told.max_client_cnxns, told.min_session_timeout, told.max_session_timeout, None, None];
@@ -73,29 +73,29 @@ pub fn conf(body: &[u8]) -> Result<Option<Conf>, AdminError> {
     Ok(Some(Conf { directories, settings: settings.map(|value| value?.try_into().ok()) }))
 }
 
-/// The participants in order of id; `None` while the server does not serve.
+/// Parses the participants, sorted by ID; `None` while the server does not serve.
 pub fn voting_view(body: &[u8]) -> Result<Option<Vec<MyId>>, AdminError> {
     let Some(view) = read::<VotingView>(body)? else { return Ok(None) };
     let votes = |(id, server): (MyId, Server)| (server.learner_type == "participant").then_some(id);
     Ok(Some(view.current_config.into_iter().filter_map(votes).collect()))
 }
 
-/// The keys of `mntr`; `None` while the server does not serve.
+/// Parses the same keys as `mntr` has; `None` while the server does not serve.
 pub fn monitor(body: &[u8]) -> Result<Option<Mntr>, AdminError> {
-    // Without a server behind it, `monitor` answers Jetty's page about a null pointer (3.9.4).
+    // If no server runs, `monitor` returns Jetty's NullPointerException page (seen on 3.9.4).
     if body.starts_with(b"<html>") {
         return Ok(None);
     }
-    // As text it is checked for UTF-8 once, and not piece by piece.
+    // Parsing from `str` validates UTF-8 once instead of once per string.
     match serde_json::from_str::<Pairs>(str::from_utf8(body).unwrap_or_default()) {
         Ok(pairs) if pairs.iter().rev().any(|pair| pair == ("error", "null")) => Ok(Some(mntr::collect(pairs.iter()))),
         _ => read::<Said>(body).map(|_| None),
     }
 }
 
-/// What `srvr` tells.
+/// Parses the same figures as `srvr` has.
 pub fn server_stats(body: &[u8]) -> Result<Answer, AdminError> {
-    // Thousands of these come in a second, and one that has the figures has no error: it is read once.
+    // Thousands of these arrive per second. A response with figures has no error, so the common case is parsed only once.
     let Some(stats) = serde_json::from_slice::<Stats>(body).map(Some).or_else(|_| read(body))? else { return Ok(Answer::NotServing) };
     let counters = stats.server_stats;
     let mode = srvr::mode(&counters.server_state).ok_or(AdminError::Foreign(counters.server_state))?;
@@ -111,7 +111,7 @@ pub fn server_stats(body: &[u8]) -> Result<Answer, AdminError> {
     Ok(Answer::Serving { mode, srvr })
 }
 
-/// The body as `T`; `None` when the server says that it does not serve.
+/// Parses the body as `T`. Returns `None` if the server reports that it isn't serving.
 pub fn read<T: DeserializeOwned>(body: &[u8]) -> Result<Option<T>, AdminError> {
     let foreign = |_| AdminError::Foreign(String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned());
     match serde_json::from_slice::<Said>(body).map_err(foreign)?.error {

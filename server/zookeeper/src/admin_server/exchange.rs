@@ -1,4 +1,4 @@
-//! One GET, bounded in bytes and time. A stream that was only lent can take the next one; nothing else is kept in between, not even a buffer.
+//! Sends one GET request, limited in size and time. A borrowed stream can be reused; no buffer is kept between requests.
 
 use std::time::Duration;
 
@@ -14,17 +14,16 @@ use super::{AdminError, Stream};
 /// `monitor` has about 23 KiB; `connections` and `dump` have some 500 bytes for each client, and more for each of its znodes.
 const LONGEST_ANSWER: usize = 16 * 1024 * 1024;
 
-/// The head of a request for a command.
 pub fn request(command: &str) -> http::request::Builder {
     Request::get(format!("/commands/{command}")).header(header::HOST, "localhost")
 }
 
-/// The body of `/commands/<command>`, whatever the status.
+/// Returns the body of `/commands/<command>`, whatever the status.
 pub async fn get(stream: impl Stream, command: &str, limit: Duration) -> Result<Bytes, AdminError> {
     Ok(dated(stream, command, limit).await?.0)
 }
 
-/// The same with the server's time, to the second.
+/// Like [`get`], and also returns the `Date` header, which is accurate to a second.
 pub async fn dated(stream: impl Stream, command: &str, limit: Duration) -> Result<(Bytes, Option<Timestamp>), AdminError> {
     let exchange = async {
         let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
@@ -37,7 +36,7 @@ pub async fn dated(stream: impl Stream, command: &str, limit: Duration) -> Resul
                 .map_err(|error| AdminError::Body(error.to_string()))
         };
         tokio::pin!(answer);
-        // The connection is driven only as long as the answer is awaited: both end together, and no task is left behind.
+        // Drive the connection only while waiting for the response, so that no task is left behind.
         tokio::select! {
             answer = &mut answer => answer,
             ended = connection => { ended?; answer.await }

@@ -1,4 +1,4 @@
-//! A flat JSON object as the texts of its keys and values, borrowed from the answer: of the five hundred that `monitor` has, twenty are needed.
+//! Parses a flat JSON object into borrowed keys and values. `monitor` has about 500, of which only 20 are needed.
 
 use std::{borrow::Cow, fmt};
 
@@ -8,16 +8,16 @@ use serde::{
 };
 use serde_json::value::RawValue;
 
-/// In the order of the answer.
+/// Keys and values in document order.
 #[derive(Default)]
 pub(super) struct Pairs<'a>(Vec<(Key<'a>, &'a RawValue)>);
 
-/// Copied only where it has an escape.
+/// A key, copied only if it contains an escape.
 #[derive(Deserialize)]
 struct Key<'a>(#[serde(borrow)] Cow<'a, str>);
 
 impl<'a> Pairs<'a> {
-    /// Strings come without their quotes.
+    /// Iterates over the pairs, without the quotes around string values.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
         let bare = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
         self.0.iter().map(move |(key, value)| (&*key.0, bare(value)))

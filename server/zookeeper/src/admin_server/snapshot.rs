@@ -1,4 +1,4 @@
-//! `snapshot` (3.9 on): the server writes its database to its disk, and sends that file. The one command whose status means something.
+//! `snapshot` (3.9 on): the server writes its database to disk and sends the file. Unlike for other commands, the status code matters.
 
 use std::{io, time::Duration};
 
@@ -17,33 +17,28 @@ use tokio_stream::StreamExt;
 
 use super::{AdminError, Stream, exchange};
 
-/// The time for writing it, and between two pieces.
+/// The timeout for writing the snapshot, and between two chunks.
 const LIMIT: Duration = Duration::from_secs(120);
 
-/// A snapshot on its way.
+/// A snapshot that is being downloaded.
 pub struct Snapshot {
     /// The last transaction in it.
     pub zxid: u64,
-    /// Its size.
     pub bytes: Option<u64>,
-    /// The file.
     pub content: BoxStream<'static, io::Result<Bytes>>,
 }
 
-/// Why there is none.
 #[derive(Debug)]
 pub enum SnapshotError {
-    /// The root's ACL does not give that name every permission.
+    /// The root's ACL doesn't grant this user all permissions.
     Denied,
     /// `admin.snapshot.enabled` is false.
     Off,
-    /// The server limits how often it writes one.
     TooSoon,
-    /// Anything else.
     Failed(AdminError),
 }
 
-/// Asks for one with a name and password of the scheme `digest`.
+/// Requests a snapshot with `digest` credentials.
 pub async fn snapshot(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Snapshot, SnapshotError> {
     let answer =
         timeout(LIMIT, ask(stream, user, password)).await.unwrap_or(Err(AdminError::Silent(LIMIT))).map_err(SnapshotError::Failed)?;
@@ -66,7 +61,7 @@ async fn ask(stream: impl Stream + 'static, user: &str, password: &SecretString)
         exchange::request("snapshot?streaming=true").header(header::AUTHORIZATION, format!("digest {user}:{}", password.expose_secret()));
     let request = request.body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;
     let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
-    // It ends when the answer is read or dropped.
+    // The task ends when the response has been read or dropped.
     tokio::spawn(connection);
     Ok(sender.send_request(request).await?)
 }

@@ -11,8 +11,9 @@ use rustls::{
     server::ParsedCertificate,
 };
 
-/// Whom to believe: a server whose certificate is among those given, or signed by one of them. Its names are not compared: Kubernetes says where a member is, and
-/// many of these certificates name nobody.
+/// Accepts a server whose certificate is a trusted one or is signed by one.
+///
+/// Host names aren't checked: Kubernetes supplies the member's address, and many of these certificates name no host.
 #[derive(Debug)]
 pub(super) struct Trust {
     provider: Arc<CryptoProvider>,
@@ -21,7 +22,7 @@ pub(super) struct Trust {
 }
 
 impl Trust {
-    /// Nothing where no certificate can sign another.
+    /// Returns `None` if no certificate is usable as a trust anchor.
     pub(super) fn new(provider: Arc<CryptoProvider>, given: Vec<CertificateDer<'static>>) -> Option<Self> {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(given.iter().cloned());

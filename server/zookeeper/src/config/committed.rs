@@ -1,5 +1,6 @@
-//! Reading the committed configuration as any client may (3.5.3 on): one short session through the first member that takes it, which ends with the
-//! answer. A session is a write of the whole ensemble, so this is asked seldom.
+//! Reads the committed configuration in a short session with the first member that accepts one. Any client may read it from 3.5.3 on.
+//!
+//! Opening a session is a write for the whole ensemble, so callers do this rarely.
 
 use std::time::Duration;
 
@@ -9,17 +10,17 @@ use zookeeper_client::{Client, Error};
 use super::{EnsembleConfig, parse};
 use crate::session::Hosts;
 
-/// The time for one member: a session, and one read.
+/// The timeout for connecting to one member and reading.
 const LIMIT: Duration = Duration::from_secs(3);
-/// How soon the ensemble forgets the session of a panel that died.
+/// Short, so that the ensemble soon drops the session if this process dies.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(6);
 
-/// What a member told: `Some(None)` where there is no configuration that can be understood, `None` where nobody answered.
+/// Returns `None` if no member responded, and `Some(None)` if there is no readable configuration.
 pub async fn committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
     for host in &hosts.hosts {
         match timeout(LIMIT, read(&host.address.to_string())).await {
             Ok(Ok(text)) => return Some(str::from_utf8(&text).ok().and_then(parse)),
-            // A standalone server, or one of before 3.5, has no such znode; before 3.5.3 only the super-user may read it.
+            // Standalone servers and those before 3.5 have no such znode. Before 3.5.3 only the super-user may read it.
             Ok(Err(Error::NoNode | Error::NoAuth)) => return Some(None),
             Ok(Err(_)) | Err(_) => {}
         }

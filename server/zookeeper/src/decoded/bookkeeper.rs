@@ -1,4 +1,4 @@
-//! BookKeeper's metadata of a ledger: a line with the version, then `LedgerMetadataFormat` as text (2) or after its length (3).
+//! BookKeeper's ledger metadata: a version line, then `LedgerMetadataFormat` as text (version 2) or length-delimited protobuf (version 3).
 
 use super::{
     lines::Lines,
@@ -25,7 +25,6 @@ const LEDGER: Names = &[
     (11, "customMetadata", Message(&[(1, "key", Plain), (2, "value", Plain)])),
 ];
 
-/// The ledger's state and where its entries are.
 pub fn decoded(_: &str, bytes: &[u8]) -> Option<String> {
     let (version, metadata) = bytes.strip_prefix(b"BookieMetadataFormatVersion\t")?.split_at_checked(2)?;
     let mut lines = Lines::default();
@@ -40,7 +39,7 @@ pub fn decoded(_: &str, bytes: &[u8]) -> Option<String> {
     lines.into_text(true)
 }
 
-/// A line as it is, but for the password and the time.
+/// Copies a line, masking the password and formatting the time.
 fn written(lines: &mut Lines, line: &str) {
     match line.split_once(": ") {
         Some(("password", _)) => lines.add(0, format_args!("password: ***")),

@@ -3,7 +3,7 @@
 use super::{lines::Lines, wire::varint};
 use crate::decoded::readable;
 
-/// An entry's word for its action, and the type that ClickHouse reports for it.
+/// The action keywords of log entries, with the type that ClickHouse reports for each.
 const ACTIONS: [(&str, &str); 12] = [
     ("get", "GET_PART"),
     ("attach", "ATTACH_PART"),
@@ -19,7 +19,7 @@ const ACTIONS: [(&str, &str); 12] = [
     ("sync_pinned_part_uuids", "SYNC_PINNED_PART_UUIDS"),
 ];
 
-/// Every line of an entry, with its type and what the names of its parts mean.
+/// Decodes a log entry, annotating its type and part names.
 pub fn entry(_: &str, bytes: &[u8]) -> Option<String> {
     let [b'1'..=b'7', b'\n', ..] = bytes.strip_prefix(b"format version: ")? else { return None };
     let mut rest = readable(bytes)?.lines().peekable();
@@ -37,7 +37,6 @@ pub fn entry(_: &str, bytes: &[u8]) -> Option<String> {
     lines.into_text(true)
 }
 
-/// A note on the name of a part.
 fn part(name: &str) -> Option<String> {
     let (partition, numbers) = name.split_once('_')?;
     partition.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-').then_some(())?;
@@ -52,7 +51,7 @@ fn part(name: &str) -> Option<String> {
     Some(format!(" (partition {partition}, blocks {first} to {last}, level {level}{mutation})"))
 }
 
-/// A part's file counts and hashes. The bytes of a hash are in their stored order.
+/// Decodes a part's file counts and hashes. Hash bytes stay in their stored order.
 pub fn header(_: &str, bytes: &[u8]) -> Option<String> {
     let (columns, mut rest) = bytes.strip_prefix(b"part header format version: 1\n")?.split_first_chunk::<16>()?;
     let mut lines = Lines::default();

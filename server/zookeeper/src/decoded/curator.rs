@@ -12,13 +12,13 @@ const QUEUE_VERSION: [u8; 4] = [0, 1, 0, 1];
 const ITEM: u8 = 1;
 const END: u8 = 2;
 
-/// The fields of a `ServiceInstance`, with the date of its registration.
+/// Decodes a `ServiceInstance`, formatting its registration time.
 pub fn instance(_: &str, bytes: &[u8]) -> Option<String> {
     let json = Json::with(bytes, &["registrationTimeUTC", "serviceType", "name", "id"])?;
     outline(&json, &|names, _| if names == ["registrationTimeUTC"] { Style::Time } else { Style::Plain })
 }
 
-/// Each item as text, Java object or hex: the application chooses how it is serialized.
+/// Decodes each item as text, a Java object or hex, since the application chooses the serialization.
 pub fn queue(path: &str, bytes: &[u8]) -> Option<String> {
     let mut rest = bytes.strip_prefix(&QUEUE_VERSION)?;
     let mut lines = Lines::default();

@@ -1,11 +1,11 @@
-//! Druid's processes, as they appear under `announcements` and `internal-discovery`.
+//! Decodes the records of Druid processes under `announcements` and `internal-discovery`.
 
 use super::{
     json::Json,
     outline::{Style, outline},
 };
 
-/// The fields, with sizes in binary units.
+/// Renders the fields, and annotates sizes with binary units.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let names: &[&str] = match path.split('/').collect::<Vec<_>>()[..] {
         [.., "announcements", _] => &["name", "maxSize", "type", "tier"],

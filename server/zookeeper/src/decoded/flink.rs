@@ -1,15 +1,15 @@
-//! A leader in Flink's `connection_info`: a Java stream of its address and the `UUID` of its session.
+//! Decodes Flink's `connection_info`: a Java serialisation stream with the leader's address and session `UUID`.
 
 use uuid::Uuid;
 
 use super::{lines::Lines, utf};
 
-/// A Java stream that begins with a block of up to 255 bytes. Longer addresses are left to the Java decoder.
+/// The header of a Java stream that starts with a block of up to 255 bytes. Longer addresses are left to the Java decoder.
 const BEGINS: &[u8] = b"\xac\xed\0\x05\x77";
-/// What Java writes before the two halves of any `UUID`.
+/// The class descriptor that Java writes before the two halves of a `UUID`.
 const UUID: &[u8] = b"sr\0\x0ejava.util.UUID\xbc\x99\x03\xf7\x98\x6d\x85\x2f\x02\0\x02J\0\x0cleastSigBitsJ\0\x0bmostSigBitsxp";
 
-/// The address and the session.
+/// Renders the leader's address and session ID.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     path.strip_suffix("/connection_info")?;
     let (length, rest) = bytes.strip_prefix(BEGINS)?.split_first()?;

@@ -1,4 +1,4 @@
-//! Who is active, as Hadoop's elector writes it for NameNodes (`ActiveNodeInfo`) and ResourceManagers (`ActiveRMInfoProto`).
+//! Decodes the record that Hadoop's elector writes for the active NameNode (`ActiveNodeInfo`) or ResourceManager (`ActiveRMInfoProto`).
 
 use std::iter::successors;
 
@@ -12,7 +12,7 @@ const NAME_NODE: Names =
     &[(1, "nameserviceId", Plain), (2, "namenodeId", Plain), (3, "hostname", Plain), (4, "port", Plain), (5, "zkfcPort", Plain)];
 const RESOURCE_MANAGER: Names = &[(1, "clusterId", Plain), (2, "rmId", Plain)];
 
-/// The active one's names and ports.
+/// Renders the active node's names and ports.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     path.rsplit('/').next().filter(|name| ["ActiveStandbyElectorLock", "ActiveBreadCrumb"].contains(name))?;
     let (last, ..) = successors(field(bytes), |(.., rest)| field(rest)).last()?;

@@ -1,4 +1,4 @@
-//! HBase's messages: 0xff, the writer with its length, `PBUF`, and Protocol Buffers whose schema the path tells.
+//! Decodes HBase messages: 0xff, the length-prefixed writer ID, `PBUF`, then a protobuf message whose schema depends on the path.
 
 use super::{
     lines::Lines,
@@ -32,7 +32,7 @@ const PEER: Names =
 const PEER_STATE: Names = &[(1, "state", Word(&["ENABLED", "DISABLED"]))];
 const FLAG: &[&str] = &["false", "true"];
 
-/// By the last parts of the path, as HBase's root may have any name.
+/// Selects the schema by the last path segments, because HBase's root znode can have any name.
 fn names(path: &str) -> Names {
     let mut parts = path.rsplit('/');
     match (parts.next().unwrap_or_default(), parts.next().unwrap_or_default()) {
@@ -53,7 +53,7 @@ fn names(path: &str) -> Names {
     }
 }
 
-/// The writer and the fields.
+/// Renders the writer's name and the message's fields.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let (writer, message) = match bytes {
         [0xff, a, b, c, d, rest @ ..] => rest.split_at_checked(u32::from_be_bytes([*a, *b, *c, *d]) as usize)?,

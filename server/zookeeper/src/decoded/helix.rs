@@ -1,4 +1,4 @@
-//! Helix's `ZNRecord`, in which Pinot keeps ideal states, external views, live instances and segment metadata.
+//! Decodes Helix's `ZNRecord`, in which Pinot stores ideal states, external views, live instances and segment metadata.
 
 use std::collections::BTreeMap;
 
@@ -7,14 +7,14 @@ use super::{
     outline::{Style, outline},
 };
 
-/// The fields, with dates, a line for each segment, and replicas counted by state.
+/// Renders the fields, with dates, one line per segment, and replica counts by state.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let json = Json::with(bytes, &["id", "simpleFields", "mapFields", "listFields"])?;
     let has_states = matches!(path.rsplit('/').nth(1), Some("IDEALSTATES" | "EXTERNALVIEW"));
     outline(&json, &|names, value| match names {
         ["mapFields"] if has_states => states(value).map_or(Style::Plain, Style::Note),
         ["mapFields", _] if has_states => Style::Row,
-        // As a znode's owner is written.
+        // Use the same format as a znode's ephemeral owner.
         ["simpleFields", "SESSION_ID"] => session(value).map_or(Style::Plain, |id| Style::Note(format!("ZooKeeper session {id:#x}"))),
         [.., name] if name.to_ascii_lowercase().trim_end_matches("stamp").ends_with("time") => Style::Time,
         _ => Style::Plain,

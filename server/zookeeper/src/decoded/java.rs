@@ -1,4 +1,5 @@
-//! What a Java program wrote with `ObjectOutputStream`, by the grammar of its specification: classes, and the values of their fields. Nothing is made of them.
+//! Decodes the output of Java's `ObjectOutputStream` into class names and field values, following the grammar in its specification. No
+//! object is instantiated.
 
 mod class;
 mod fields;
@@ -7,10 +8,10 @@ mod source;
 
 use self::object::Reader;
 
-/// The first bytes: the magic number and version 5.
+/// The magic number and version 5.
 const BEGINS: [u8; 4] = [0xac, 0xed, 0x00, 0x05];
 
-/// The objects, as far as they can be read.
+/// Renders the objects up to the first one that can't be parsed.
 pub fn decoded(_: &str, bytes: &[u8]) -> Option<String> {
     let mut reader = Reader::of(bytes.strip_prefix(&BEGINS)?);
     let is_whole = reader.all().is_some();

@@ -1,12 +1,12 @@
-//! JSON with its fields in order, repeated names included: Druid writes `type` twice, and a map would keep one.
+//! A JSON tree that preserves field order and duplicate keys. Druid writes `type` twice, and a map would keep only one.
 
 use std::fmt;
 
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 
-/// A value. `serde_json` limits how deep it is nested.
+/// A JSON value. `serde_json` limits the nesting depth.
 pub enum Json {
-    /// A number, a flag or `null`.
+    /// A number, a boolean or `null`.
     Word(String),
     Text(String),
     List(Vec<Json>),
@@ -14,25 +14,25 @@ pub enum Json {
 }
 
 impl Json {
-    /// The object that the bytes are, where it has all of these fields.
+    /// Parses a JSON object. Returns `None` unless it has all the fields in `names`.
     pub fn with(bytes: &[u8], names: &[&str]) -> Option<Self> {
-        // A search is cheaper than a tree of every other program's JSON.
+        // A substring search rejects other applications' JSON more cheaply than parsing it.
         let text =
             str::from_utf8(bytes).ok().filter(|text| text.trim_start().starts_with('{') && names.iter().all(|name| text.contains(name)))?;
         serde_json::from_str(text).ok().filter(|json: &Self| names.iter().all(|name| json.get(name).is_some()))
     }
 
-    /// The fields of an object; anything else has none.
+    /// Returns an object's fields, or an empty slice for any other value.
     pub fn fields(&self) -> &[(String, Self)] {
         if let Self::Object(fields) = self { fields } else { &[] }
     }
 
-    /// The first field of that name.
+    /// Returns the first field with this name.
     pub fn get(&self, name: &str) -> Option<&Self> {
         self.fields().iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
 
-    /// A single value, quoted or not.
+    /// Returns the text of a string or literal.
     pub fn text(&self) -> Option<&str> {
         if let Self::Word(text) | Self::Text(text) = self { Some(text) } else { None }
     }

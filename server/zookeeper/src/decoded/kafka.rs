@@ -1,11 +1,11 @@
-//! Kafka's brokers, controller, replica assignments and partition states: JSON, under any chroot.
+//! Decodes Kafka's JSON for brokers, the controller, replica assignments and partition states, under any chroot.
 
 use super::{
     json::Json,
     outline::{Style, outline},
 };
 
-/// The fields, with dates, and a line for each partition in order.
+/// Renders the fields, with dates, and one line per partition in numeric order.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let names: &[&str] = match path.split('/').collect::<Vec<_>>()[..] {
         [.., "brokers", "ids", _] => &["version", "host", "port", "jmx_port"],

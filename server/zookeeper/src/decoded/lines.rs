@@ -1,11 +1,11 @@
-//! Lines of a bounded length in all, indented by what they belong to.
+//! A size-limited buffer of indented lines.
 
 use std::fmt::{self, Write};
 
-/// Bytes of text that are written.
+/// The size at which the output is truncated.
 pub const MOST: usize = 64 * 1024;
 
-/// The text, or quotes where there is none.
+/// Returns the text, or a pair of quotes if it is empty.
 pub const fn visible(text: &str) -> &str {
     if text.is_empty() { "\"\"" } else { text }
 }
@@ -19,7 +19,7 @@ pub struct Lines {
 }
 
 impl Lines {
-    /// Writes a line. Once there is no more room, nothing is written.
+    /// Appends a line. Does nothing once the buffer is full.
     pub fn add(&mut self, depth: usize, line: fmt::Arguments) {
         if !self.full {
             self.depth = depth;
@@ -29,23 +29,22 @@ impl Lines {
         }
     }
 
-    /// Whether there is no more room.
     pub const fn is_full(&self) -> bool {
         self.full
     }
 
-    /// Where the text ends now, to come back to. There is room.
+    /// Returns the current position, for [`Self::rewind`]. Only valid if the buffer isn't full.
     pub const fn end(&self) -> usize {
         self.text.len()
     }
 
-    /// Takes back what was written since.
+    /// Discards everything written after the position `end`.
     pub fn back_to(&mut self, end: usize) {
         self.text.truncate(end);
         self.full = false;
     }
 
-    /// The text; nothing where there is none. A last line tells that something is missing.
+    /// Returns the text, or `None` if it is empty. Truncated or incomplete text ends with a `…` line.
     pub fn into_text(mut self, is_whole: bool) -> Option<String> {
         if self.text.is_empty() {
             return None;

@@ -1,4 +1,4 @@
-//! A message of Protocol Buffers as lines, with the names that are known of its fields.
+//! Renders a protobuf message as lines, with field names where the schema has them.
 
 use super::{
     lines::{Lines, visible},
@@ -8,35 +8,36 @@ use super::{
 };
 use crate::decoded::readable;
 
-/// Messages inside of messages that are opened.
+/// The maximum depth to which nested messages are expanded.
 const DEEPEST: usize = 10;
-/// Fewer letters are no sign of text.
+/// Shorter strings don't count as evidence of text.
 const WORD: usize = 3;
-/// Programs number their fields from 1; a larger number is chance.
+/// Schemas number their fields from 1, so a larger number suggests random bytes.
 const LARGEST: u32 = 1_000;
-/// Bytes shown of what is neither text nor a message.
+/// The number of bytes shown of a value that is neither text nor a message.
 const SHOWN: usize = 64;
 
-/// Known fields: number, name and kind.
+/// The number, name and kind of each known field.
 pub type Names = &'static [(u32, &'static str, Kind)];
 
-/// What a field holds.
+/// The interpretation of a field's value.
 #[derive(Clone, Copy)]
 pub enum Kind {
-    /// What its bytes tell.
+    /// Inferred from the wire type and the content.
     Plain,
-    /// Milliseconds since 1970.
+    /// Milliseconds since the Unix epoch.
     Time,
-    /// One of these words, from 0.
+    /// An enum with these names, numbered from 0.
     Word(&'static [&'static str]),
-    /// Nothing to show.
+    /// A value that is masked.
     Secret,
-    /// A message.
+    /// A nested message.
     Message(Names),
 }
 
-/// Writes a line for each field. Gives how many bytes are text; nothing where the bytes are no message, or one that no library writes: those write fields in the
-/// order of their numbers.
+/// Writes one line per field, and returns the number of bytes that are text.
+///
+/// Returns `None` if the bytes aren't a message that a protobuf library would write. Libraries write fields in numeric order.
 pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], names: Names) -> Option<usize> {
     let (mut rest, mut last, mut text) = (bytes, 0, 0);
     while !rest.is_empty() {
@@ -53,7 +54,7 @@ pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], names: Names) -> Opt
     Some(text)
 }
 
-/// The milliseconds of a time are rarely anything else.
+/// Guesses the kind of an unknown field. A number in the range of millisecond timestamps is rarely anything else.
 const fn guessed(value: Value) -> Kind {
     if matches!(value, Value::Number(_)) { Kind::Time } else { Kind::Plain }
 }
@@ -73,7 +74,7 @@ fn field(lines: &mut Lines, depth: usize, name: &str, value: Value, kind: Kind) 
         },
         (Value::Number(value), Kind::Time) => lines.add(depth, format_args!("{name}: {}", Timed(value.cast_signed()))),
         (Value::Number(value), Kind::Plain) => lines.add(depth, format_args!("{name}: {}", value.cast_signed())),
-        // A small number in a fixed width would be next to nothing as a fraction.
+        // Treat small fixed-width values as integers: as floats they would be almost zero.
         (Value::Eight(bytes), _) => match u64::from_le_bytes(bytes) {
             whole if whole >> 48 == 0 => lines.add(depth, format_args!("{name}: {whole}")),
             bits => lines.add(depth, format_args!("{name}: {}", f64::from_bits(bits))),
@@ -86,7 +87,7 @@ fn field(lines: &mut Lines, depth: usize, name: &str, value: Value, kind: Kind) 
     Some(0)
 }
 
-/// Text, or else a message, or else bytes.
+/// Writes a length-delimited value as text, a nested message or hex, whichever fits first. Returns the number of bytes that are text.
 fn open(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) -> usize {
     if let Some(text) = readable(bytes) {
         lines.add(depth, format_args!("{name}: {}", visible(text)));
@@ -106,7 +107,7 @@ fn open(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) -> usize {
     0
 }
 
-/// Bytes as hex, cut where they are many.
+/// Bytes displayed as hex, truncated to [`MAX_HEX_BYTES`].
 pub struct Hex<'a>(pub &'a [u8]);
 
 impl std::fmt::Display for Hex<'_> {

@@ -1,4 +1,4 @@
-//! The state of a NiFi component: version 1, a count, then keys and values, each after a flag that says whether it is there.
+//! Decodes the state of a NiFi component: version 1, an entry count, then keys and values, each preceded by a presence flag.
 
 use super::{
     lines::{Lines, visible},
@@ -6,7 +6,7 @@ use super::{
     utf,
 };
 
-/// A line for each entry.
+/// Renders one line per entry.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     path.rsplit('/').nth(1).filter(|parent| *parent == "components")?;
     let (count, mut rest) = bytes.strip_prefix(&[1])?.split_first_chunk()?;

@@ -1,4 +1,4 @@
-//! Lone numbers: times in milliseconds, and the four or eight bytes of a Java program, the highest first.
+//! Decodes single numbers: millisecond timestamps, and Java's big-endian integers of four or eight bytes.
 
 use std::fmt::{Display, Formatter, Result};
 
@@ -6,10 +6,10 @@ use chrono::DateTime;
 
 use crate::decoded::readable;
 
-/// From 2001 to 2100: times of programs that run now, in milliseconds.
+/// Plausible timestamps, from 2001 to 2100.
 const TIMES: std::ops::Range<i64> = 1_000_000_000_000..4_102_444_800_000;
 
-/// A number, with the time in UTC where it is one.
+/// A number that is displayed with its UTC time if it is a plausible timestamp.
 pub struct Timed(pub i64);
 
 impl Display for Timed {
@@ -21,23 +21,23 @@ impl Display for Timed {
     }
 }
 
-/// The milliseconds of a time, where the text is nothing else.
+/// Parses text that consists only of a plausible millisecond timestamp.
 pub fn millis(text: &str) -> Option<i64> {
     text.parse().ok().filter(|value| TIMES.contains(value))
 }
 
-/// The same of eight bytes.
+/// Parses eight big-endian bytes as a plausible millisecond timestamp.
 pub fn millis_in(bytes: &[u8]) -> Option<i64> {
     bytes.try_into().ok().map(i64::from_be_bytes).filter(|value| TIMES.contains(value))
 }
 
-/// Milliseconds since 1970, as text or eight bytes.
+/// Decodes milliseconds since the Unix epoch, stored as text or as eight bytes.
 pub fn time(_: &str, bytes: &[u8]) -> Option<String> {
     let value = millis_in(bytes).or_else(|| millis(readable(bytes)?.trim()))?;
     Some(format!("{}\n", Timed(value)))
 }
 
-/// A small number in four or eight bytes: any large one could as well be something else.
+/// Decodes a small integer of four or eight bytes. A large one could just as well be other data.
 pub fn number(_: &str, bytes: &[u8]) -> Option<String> {
     let value = match bytes.len() {
         4 => bytes.try_into().ok().map(u32::from_be_bytes).filter(|value| value >> 16 == 0)?.into(),

@@ -1,4 +1,4 @@
-//! JSON as an outline. Every field is written: a decoder only chooses what shares a line, and adds notes.
+//! Renders JSON as an indented outline. No field is hidden: a decoder only chooses what shares a line, and adds notes.
 
 use std::fmt::{Display, Formatter, Result};
 
@@ -8,22 +8,22 @@ use super::{
     number::{Timed, millis},
 };
 
-/// How a field is written.
+/// The layout of a field.
 pub enum Style {
-    /// An object has a line for each field, and anything else has one line.
+    /// One line per field for an object, and a single line for any other value.
     Plain,
-    /// One line, also for an object.
+    /// A single line, even for an object.
     Row,
-    /// With its date, where it is a time in milliseconds.
+    /// Followed by the date, if the value is a millisecond timestamp.
     Time,
-    /// With a remark in brackets.
+    /// Followed by a note in parentheses.
     Note(String),
 }
 
-/// Chooses by the names that lead to a field, and by its value.
+/// A callback that picks a style from a field's key path and value.
 type Choose<'a> = &'a dyn Fn(&[&str], &Json) -> Style;
 
-/// All fields of an object.
+/// Renders all fields of an object.
 pub fn outline(object: &Json, style: Choose) -> Option<String> {
     let mut lines = Lines::default();
     write(&mut lines, &mut Vec::new(), object, style);
@@ -33,7 +33,7 @@ pub fn outline(object: &Json, style: Choose) -> Option<String> {
 fn write<'a>(lines: &mut Lines, names: &mut Vec<&'a str>, object: &'a Json, style: Choose) {
     let depth = names.len();
     let mut fields: Vec<_> = object.fields().iter().collect();
-    // Numbered fields, like Kafka's partitions, are stored in the order of a hash map.
+    // Numbered fields, such as Kafka's partitions, are stored in hash map order.
     fields.sort_by_key(|(name, _)| name.parse::<u64>().ok());
     for (name, value) in fields {
         if lines.is_full() {
@@ -54,7 +54,7 @@ fn write<'a>(lines: &mut Lines, names: &mut Vec<&'a str>, object: &'a Json, styl
     }
 }
 
-/// A value on one line.
+/// A value displayed on one line.
 struct Row<'a>(&'a Json);
 
 impl Display for Row<'_> {

@@ -1,11 +1,14 @@
-//! Java properties as `Properties.load` reads them: comments dropped, continued lines joined and escapes resolved.
+//! Decodes Java properties like `Properties.load`: drops comments, joins continuation lines and resolves escapes.
 
 use super::lines::{Lines, visible};
 use crate::decoded::{is_json, readable};
 
 const BLANK: [char; 2] = [' ', '\t'];
 
-/// A line for each entry. Nearly any text is valid, so it takes the name `*.properties`, or nothing but `key=value` lines: several, and one with a dotted key.
+/// Renders one line per entry.
+///
+/// Almost any text is a valid properties file. So the znode must either be named `*.properties`, or contain only `key=value` lines: at
+/// least two, and one with a dotted key.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let text = readable(bytes).filter(|text| !is_json(text))?.replace("\r\n", "\n");
     let is_named = path.ends_with(".properties");
@@ -22,7 +25,7 @@ pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     lines.into_text(true).filter(|_| is_named || (count > 1 && has_dot))
 }
 
-/// A line that ends in an odd number of backslashes goes on in the next.
+/// Returns the logical lines. A line that ends in an odd number of backslashes continues on the next.
 fn entries(text: &str) -> impl Iterator<Item = String> {
     let mut rest = text.split(['\n', '\r']).map(|line| line.trim_start_matches(BLANK));
     std::iter::from_fn(move || {
@@ -36,7 +39,7 @@ fn entries(text: &str) -> impl Iterator<Item = String> {
     })
 }
 
-/// The key, and what follows it and its blanks.
+/// Splits an entry into its key and the rest, without the whitespace between them.
 fn split(entry: &str) -> (&str, &str) {
     let mut is_escaped = false;
     let end = entry.find(|char| {
@@ -57,7 +60,7 @@ fn unescaped(text: &str) -> Option<String> {
             (true, 't') => units.push(0x09),
             (true, 'n') => units.push(0x0a),
             (true, 'f') => units.push(0x0c),
-            // Lines leave out carriage returns, and one in a value matters.
+            // `Lines` drops carriage returns, but one in a value matters, so leave it escaped.
             (true, 'r') => units.extend("\\r".encode_utf16()),
             (_, char) => units.extend_from_slice(char.encode_utf16(&mut [0; 2])),
         }

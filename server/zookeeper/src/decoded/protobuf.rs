@@ -1,12 +1,12 @@
-//! Protocol Buffers of an unknown schema: the numbers of the fields, and what their bytes tell.
+//! Decodes protobuf messages without a schema, showing field numbers and inferred values.
 
 use super::{lines::Lines, message::write};
 use crate::decoded::readable;
 
-/// One byte of so many is text, or it is taken for something else: random bytes are a message of numbers now and then.
+/// More than one in this many bytes must be text, because random bytes occasionally parse as a message of numbers.
 const TEXT_OF: usize = 4;
 
-/// The fields, where the whole value is a message.
+/// Renders the fields if the entire value is one message.
 pub fn decoded(_: &str, bytes: &[u8]) -> Option<String> {
     let mut lines = Lines::default();
     let text = if readable(bytes).is_none() { write(&mut lines, 0, bytes, &[])? } else { 0 };

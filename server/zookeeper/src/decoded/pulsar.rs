@@ -1,4 +1,4 @@
-//! Pulsar's managed ledgers: `ManagedLedgerInfo` of a topic, and below it `ManagedCursorInfo` of a subscription.
+//! Decodes Pulsar's managed ledgers: a topic's `ManagedLedgerInfo` and, below it, each subscription's `ManagedCursorInfo`.
 
 use super::{
     lines::Lines,
@@ -24,7 +24,7 @@ const CURSOR: Names = &[
     (8, "cursorProperties", Message(PROPERTY)),
 ];
 
-/// The ledgers of a topic, or how far a subscription is.
+/// Renders a topic's ledgers or a subscription's position.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     let (_, topic) = path.split_once("/managed-ledgers/")?.1.split_once("/persistent/")?;
     let mut lines = Lines::default();
@@ -36,7 +36,7 @@ pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
 mod tests {
     use super::*;
 
-    /// Bytes by the public schema, `MLDataFormats.proto`.
+    /// The samples follow the public schema, `MLDataFormats.proto`.
     #[test]
     fn a_topic_and_a_subscription_are_told_by_name() {
         let topic = decoded("/managed-ledgers/public/default/persistent/orders", b"\n\x09\x08\x05\x10\x07\x18\x80\x01\x20\0");

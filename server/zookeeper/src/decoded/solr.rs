@@ -1,11 +1,11 @@
-//! SolrCloud's `state.json` of a collection, and the leader of a shard.
+//! Decodes SolrCloud's collection state (`state.json`) and shard leaders.
 
 use super::{
     json::Json,
     outline::{Style, outline},
 };
 
-/// A line for each replica, or the leader with its core's URL.
+/// Renders one line per replica, or the leader with its core's URL.
 pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
     match path.split('/').collect::<Vec<_>>()[..] {
         [.., "collections", name, "state.json"] => state(name, bytes),
@@ -17,7 +17,7 @@ pub fn decoded(path: &str, bytes: &[u8]) -> Option<String> {
 fn state(collection: &str, bytes: &[u8]) -> Option<String> {
     let json = Json::with(bytes, &[collection])?;
     json.get(collection)?.get("shards")?;
-    // States are not summed up: a replica stays `active` here after its node has crashed.
+    // Don't count replicas by state: a replica stays `active` here after its node has crashed.
     outline(&json, &|names, value| match (names, value) {
         ([_, "shards"] | [_, "shards", _, "replicas"], Json::Object(all)) => Style::Note(all.len().to_string()),
         ([_, "shards", _, "replicas", _], _) => Style::Row,

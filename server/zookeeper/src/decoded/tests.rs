@@ -2,7 +2,7 @@ use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
 use super::*;
 
-/// Samples in hex, with a path of their program. docs/formats.md says who wrote them.
+/// Binary samples in hex, each with a path that its application would use. docs/formats.md lists their origins.
 const SEEN: [(DataFormat, &str, &str); 17] = [
     (DataFormat::Bookkeeper, "/ledgers/00/0000/L0005", include_str!("fixtures/bookkeeper-3.hex")),
     (DataFormat::Hadoop, "/hadoop-ha/mycluster/ActiveBreadCrumb", include_str!("fixtures/hadoop.hex")),
@@ -22,7 +22,6 @@ const SEEN: [(DataFormat, &str, &str); 17] = [
     (DataFormat::Flink, "/flink/leader/a/connection_info", include_str!("fixtures/flink.hex")),
     (DataFormat::Nifi, "/nifi/components/a", include_str!("fixtures/nifi.hex")),
 ];
-/// Samples that are text.
 const TEXTS: [(DataFormat, &str, &str); 15] = [
     (DataFormat::Clickhouse, "/a", include_str!("fixtures/clickhouse-merge.txt")),
     (DataFormat::Curator, "/a", include_str!("fixtures/curator-instance.json")),
@@ -40,7 +39,7 @@ const TEXTS: [(DataFormat, &str, &str); 15] = [
     (DataFormat::Solr, "/collections/books/state.json", include_str!("fixtures/solr-state.json")),
     (DataFormat::Xml, "/a", include_str!("fixtures/java.xml")),
 ];
-/// Text that is shown, with the line that ends it.
+/// The output limit, plus room for the truncation marker.
 const LONGEST: usize = lines::MOST + 100;
 
 fn seen() -> Vec<(DataFormat, &'static str, Vec<u8>)> {
@@ -129,7 +128,7 @@ fn what_is_nested_without_end_is_opened_so_far() {
 
 #[test]
 fn so_are_objects_inside_of_objects() {
-    // The first of each kind, and what then repeats: it refers to the class of the first.
+    // Each pair has the outermost value, then the repeated inner one, which refers back to the outer value's class.
     let array = (&b"\x75\x72\0\x13[Ljava.lang.Object;12345678\x02\0\0\x78\x70\0\0\0\x01"[..], &b"\x75\x71\0\x7e\0\0\0\0\0\x01"[..]);
     let object = (&b"\x73\x72\0\x01a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..], &b"\x73\x71\0\x7e\0\0"[..]);
     let boxed = (&b"\x73\x72\0\x0bjava.lang.a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..], object.1);

@@ -1,4 +1,4 @@
-//! URLs that were percent-encoded, as Dubbo and others name znodes: the address, then its parameters one a line.
+//! Decodes percent-encoded URLs, which Dubbo and others use as znode names. Renders the base URL, then one parameter per line.
 
 use std::net::IpAddr;
 
@@ -8,12 +8,12 @@ use super::{
 };
 use crate::decoded::readable;
 
-/// The URL that is the data.
+/// Decodes a URL in the znode's data.
 pub fn of_data(_: &str, bytes: &[u8]) -> Option<String> {
     shown(readable(bytes)?.trim())
 }
 
-/// The URL that is the znode's name, where the data is none or an address, as Curator writes it unasked.
+/// Decodes a URL in the znode's name, if the data is empty or an IP address, which Curator writes by default.
 pub fn of_name(path: &str, bytes: &[u8]) -> Option<String> {
     readable(bytes).filter(|text| text.is_empty() || text.parse::<IpAddr>().is_ok())?;
     shown(path.rsplit('/').next()?)
@@ -27,7 +27,7 @@ fn shown(encoded: &str) -> Option<String> {
     let mut lines = Lines::default();
     lines.add(0, format_args!("{address}"));
     for parameter in parameters.split('&').filter(|parameter| !parameter.is_empty()) {
-        // Values may have been encoded once more.
+        // Values may be double-encoded.
         let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
         match millis(value) {
             Some(time) => lines.add(1, format_args!("{name}: {}", Timed(time))),
@@ -37,7 +37,7 @@ fn shown(encoded: &str) -> Option<String> {
     lines.into_text(true)
 }
 
-/// The text that was encoded; nothing where it is no text.
+/// Resolves percent escapes. Returns `None` for an invalid escape or invalid UTF-8.
 fn plain(encoded: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(encoded.len());
     let mut parts = encoded.split('%');

@@ -1,6 +1,6 @@
-//! Text as Java's `DataOutput.writeUTF` writes it: two bytes of length, then each UTF-16 unit in one to three bytes.
+//! Modified UTF-8, as written by Java's `DataOutput.writeUTF`: a two-byte length, then each UTF-16 code unit in one to three bytes.
 
-/// The text, and the bytes after it; nothing where it is malformed.
+/// Returns the string and the remaining bytes, or `None` if it is malformed.
 pub fn text(bytes: &[u8]) -> Option<(String, &[u8])> {
     let (length, rest) = bytes.split_first_chunk()?;
     let (mut left, rest) = rest.split_at_checked(u16::from_be_bytes(*length).into())?;

@@ -1,19 +1,17 @@
-//! The wire format of Protocol Buffers: numbered fields, one after the other.
+//! The protobuf wire format: a sequence of numbered fields.
 
-/// A field's value, as far as the bytes tell.
+/// A field's value, by wire type.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Value<'a> {
-    /// Any number, flag or choice; the bits of a negative one are those of an `i64`.
+    /// An integer, boolean or enum. A negative number has the bits of an `i64`.
     Number(u64),
-    /// Eight bytes.
     Eight([u8; 8]),
-    /// Four bytes.
     Four([u8; 4]),
-    /// Text, bytes, or a message.
+    /// A string, bytes or a nested message.
     Bytes(&'a [u8]),
 }
 
-/// Number and value of the first field, and the bytes after it.
+/// Returns the first field's number and value, and the remaining bytes.
 pub fn field(bytes: &[u8]) -> Option<(u32, Value<'_>, &[u8])> {
     let (tag, rest) = varint(bytes)?;
     let number = u32::try_from(tag >> 3).ok().filter(|number| *number > 0)?;
@@ -27,13 +25,13 @@ pub fn field(bytes: &[u8]) -> Option<(u32, Value<'_>, &[u8])> {
     Some((number, value, rest))
 }
 
-/// Bytes after their length, and those after them.
+/// Returns a length-prefixed value and the remaining bytes.
 pub fn delimited(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
     let (length, rest) = varint(bytes)?;
     rest.split_at_checked(usize::try_from(length).ok()?)
 }
 
-/// A number of seven bits a byte, as short as libraries write it.
+/// Returns a varint and the remaining bytes. Accepts only the shortest encoding, which is what libraries write.
 pub fn varint(bytes: &[u8]) -> Option<(u64, &[u8])> {
     let end = bytes.iter().take(10).position(|byte| byte & 0x80 == 0)?;
     let (number, rest) = bytes.split_at(end + 1);

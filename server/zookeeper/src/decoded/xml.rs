@@ -1,20 +1,19 @@
-//! XML, indented. Tags and text are cut from the source, so no entity is expanded and nothing is fetched.
+//! Indents XML. Tags and text are sliced from the source, so no entity is expanded and nothing is fetched.
 
 use quick_xml::{Reader, events::Event};
 
 use super::lines::Lines;
 use crate::decoded::readable;
 
-/// Levels that are indented.
 const DEEPEST: usize = 32;
 
-/// A line for each element, where there is one root and all tags match.
+/// Renders one line per element, if the document has a single root and all tags match.
 pub fn decoded(_: &str, bytes: &[u8]) -> Option<String> {
     let source = readable(bytes).map(|text| text.trim_start_matches('\u{feff}').trim()).filter(|text| text.starts_with('<'))?;
     let mut reader = Reader::from_str(source);
     let mut lines = Lines::default();
     let (mut depth, mut roots, mut text_from) = (0_usize, 0, 0);
-    // A start tag waits: with only text before its end tag, the three share a line.
+    // Hold back each start tag, so that an element that contains only text stays on one line.
     let mut waiting = None;
     loop {
         let from = usize::try_from(reader.buffer_position()).ok()?;

@@ -1,4 +1,4 @@
-//! Lines of one container as entries: with their level, their stack trace, and without secrets.
+//! Groups a container's log lines into entries with a level and a stack trace, and masks secrets.
 
 use std::{borrow::Cow, sync::LazyLock};
 
@@ -14,16 +14,16 @@ use super::{
     secrets::{MASK, masked},
 };
 
-/// A longer entry goes on as another one, and so does a line that comes so much later.
+/// A continuation line starts a new entry once the current one has reached this size, or is [`MAX_ENTRY_SPAN_NS`] old.
 const LONGEST: usize = 8_000;
 const TOGETHER_NS: i64 = 1_000_000_000;
-/// Words of a line among which its level stands.
+/// The number of leading words that are searched for the level.
 const HEAD: usize = 12;
 
-/// Colours, and whatever else would steer a terminal or turn the text around.
+/// ANSI escape sequences, control characters other than tab, and bidirectional text controls.
 static STEERS: LazyLock<Result<Regex, regex::Error>> = LazyLock::new(|| Regex::new(r"\x1b\[[0-9;]*[A-Za-z]|[\p{Cc}\p{Bidi_Control}--\t]"));
 
-/// What has been read of a log.
+/// An incremental parser for one container's log.
 pub struct Entries {
     myid: MyId,
     pod: String,
@@ -37,7 +37,7 @@ impl Entries {
         Self { myid, pod: pod.into(), previous, open: None, is_in_key: false }
     }
 
-    /// Takes a line that begins with Kubernetes' time, and answers the entry that is complete by it.
+    /// Adds a line that starts with a Kubernetes timestamp. Returns the previous entry if this line starts a new one.
     pub fn push(&mut self, line: &str) -> Option<LogEntry> {
         let (at, text) = line.split_once(' ')?;
         let at_ns = i64::try_from(OffsetDateTime::parse(at, &Rfc3339).ok()?.unix_timestamp_nanos()).ok()?;
@@ -69,14 +69,14 @@ impl Entries {
         self.open.replace(LogEntry { at_ns, myid: self.myid, pod: self.pod.clone(), previous: self.previous, level, text, known: None })
     }
 
-    /// The last entry.
+    /// Takes the pending entry.
     pub const fn end(&mut self) -> Option<LogEntry> {
         self.open.take()
     }
 
     fn shown(&mut self, text: &str) -> String {
         let text = STEERS.as_ref().map_or(Cow::from(text), |steers| steers.replace_all(text, ""));
-        // A key ends with the first line that is no base64.
+        // A private key ends at the first line that isn't base64.
         if self.is_in_key && !text.trim().contains(' ') {
             return MASK.into();
         }

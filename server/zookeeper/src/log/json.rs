@@ -1,4 +1,4 @@
-//! Log lines in JSON, as the layouts of Logstash, Log4j, Logback and ECS write them.
+//! Parses JSON log lines in the Logstash, Log4j, Logback and ECS layouts.
 
 use std::borrow::Cow;
 
@@ -30,13 +30,13 @@ pub fn parse(line: &str) -> Option<(Option<LogLevel>, String)> {
     Some((field(&LEVELS).and_then(|word| super::entries::level(&word.to_uppercase())), text))
 }
 
-/// Finds the level of a line that was cut off.
+/// Finds the level of a truncated line.
 pub fn level_of_fragment(line: &str) -> Option<LogLevel> {
     let (_, rest) = line.strip_prefix('{')?.split_once(r#""level":"#)?;
     super::entries::level(&rest.split(',').next()?.to_uppercase())
 }
 
-/// Replaces each line of JSON by its text.
+/// Replaces each JSON line with its message and stack trace.
 pub fn flatten(log: &str) -> String {
     log.lines().map(|line| parse(line).map_or(Cow::from(line), |(_, text)| text.into())).collect::<Vec<_>>().join("\n")
 }

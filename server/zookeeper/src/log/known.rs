@@ -1,4 +1,4 @@
-//! Lines whose meaning is known.
+//! Recognises well-known log messages.
 
 use menagerie_model::ensemble::log::KnownLine;
 
@@ -13,13 +13,13 @@ const LINES: [(&str, KnownLine); 8] = [
     ("Not sufficient followers synced", KnownLine::MajorityLost),
 ];
 
-/// What an entry means.
+/// Returns the meaning of a log entry, if it is recognised.
 pub fn known(text: &str) -> Option<KnownLine> {
     let line = || LINES.iter().find(|(words, _)| text.contains(words)).map(|(_, known)| known.clone());
     super::read(text).fault.map(KnownLine::Fault).or_else(line)
 }
 
-/// Whether a health check caused it. Most lines of a healthy server are such.
+/// Returns whether a health check caused the entry. That applies to most lines of a healthy server.
 pub fn is_of_probe(text: &str) -> bool {
     let command = text.split_once("Processing ").and_then(|(_, rest)| rest.split_once(" command from "));
     let is_of_tcp_probe = text.contains("it probably closed the socket") && text.lines().any(|line| line.ends_with("session = 0x0"));

@@ -1,4 +1,5 @@
-//! Secrets in the forms in which servers and their start scripts print them. One that stands alone, without a name, cannot be told from other text.
+//! Masks secrets in the formats that servers and their start scripts print. A bare secret without a label can't be distinguished from other
+//! text.
 
 use std::sync::LazyLock;
 
@@ -6,9 +7,9 @@ use regex::Regex;
 
 pub const MASK: &str = "[masked]";
 
-/// What stands before a secret, and the secret.
+/// Pairs of regular expressions: the prefix to keep, and the secret that follows it.
 const FORMS: [(&str, &str); 12] = [
-    // A value may have spaces, so the rest of the line goes with it.
+    // A value can contain spaces, so mask the rest of the line.
     (
         r#"(?:passw(?:or)?d|passphrase|storepass|keypass|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
         r"\S.*",
@@ -17,7 +18,7 @@ const FORMS: [(&str, &str); 12] = [
     // JAAS.
     (r#"user_[a-z0-9_.-]+\s*=\s*\\?["']"#, ".+"),
     (r"\b(?-i:user_)[a-z0-9_.-]+\s*=\s*", r"\S.*"),
-    // What DigestAuthenticationProvider prints: `user:PASSWORD->user:HASH`.
+    // The output of DigestAuthenticationProvider: `user:PASSWORD->user:HASH`.
     (r#"(?:^|[\s'"=])[a-z0-9_.@-]+:"#, r"\S*->[^\s:]+:[a-z0-9+/]{27,}=*"),
     (r#"(?:\s(?:-u|--user|(?-i:-[a-zA-Z]{1,5}u)\s)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#, r"\S.*"),
     (r"\b(?:auth|digest):[^\s:]+:", r"\S+:[cdrwa]+\b"),
@@ -32,7 +33,7 @@ const FORMS: [(&str, &str); 12] = [
 static SECRET: LazyLock<Result<Regex, regex::Error>> =
     LazyLock::new(|| Regex::new(&format!("(?i){}", FORMS.map(|(before, secret)| format!("({before}){secret}")).join("|"))));
 
-/// A line without its secrets.
+/// Replaces each secret in a line with [`MASK`].
 pub fn masked(line: &str) -> String {
     let Ok(secret) = &*SECRET else { return MASK.into() };
     if !secret.is_match(line) {

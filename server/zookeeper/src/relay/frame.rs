@@ -17,7 +17,7 @@ pub struct Frame<R, W> {
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    /// Passes the reply to a read, as far as it fits a [`DataBudget`]. One below that size keeps its length.
+    /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. A reply within the budget keeps its length.
     pub async fn pass_limited(&mut self, operation: i32) -> io::Result<()> {
         let mut budget = DataBudget::default();
         let header = self.pass_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
@@ -61,7 +61,7 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         self.to.write_all(&stat).await
     }
 
-    /// Passes a length and that many bytes, or an empty buffer if they don't fit. Returns the real length.
+    /// Forwards a length-prefixed buffer, or an empty one if it exceeds the budget. Returns the original length.
     async fn pass_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
         let length = self.from.read_i32().await?;
         let bytes = u64::try_from(length).unwrap_or(0);
@@ -82,7 +82,7 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         Ok(bytes)
     }
 
-    /// Passes that many bytes, or what is left. Unlike `copy_buf`, it doesn't flush.
+    /// Forwards up to `bytes` bytes. Unlike `copy_buf`, it doesn't flush.
     pub async fn pass(&mut self, bytes: u64) -> io::Result<()> {
         let mut from = (&mut self.from).take(bytes);
         loop {

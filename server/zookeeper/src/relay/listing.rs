@@ -1,6 +1,6 @@
-//! Lists of children that go past the client library, which would hold each list three times.
+//! Streams lists of children to the caller, bypassing the client library, which would hold three copies of each list.
 //!
-//! The caller asks the library for the children of a random path, its [`Ticket`]. The relay sends the real path instead, hands the names of the reply
+//! The caller requests the children of a random path, its [`Ticket`]. The relay sends the real path instead, passes the names in the reply
 //! to the caller's [`NameSink`] as they arrive, and gives the library the real stat.
 
 use std::{
@@ -14,14 +14,14 @@ use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWr
 use super::{BUFFER_BYTES, MAX_REQUEST_BYTES, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
 use crate::name_list::NameSink;
 
-/// Passes a name on to a sink.
+/// A callback that passes a name to a sink.
 pub type OnName = Box<dyn FnMut(&str) + Send>;
 
 /// The real path and the sink of each ticket whose request has not been sent yet.
 #[derive(Default)]
 pub struct Listings(Mutex<HashMap<String, (String, OnName)>>);
 
-/// A path that stands for one listing.
+/// A placeholder path that identifies one listing.
 pub struct Ticket<'a, S> {
     pub path: String,
     sink: Arc<Mutex<Option<S>>>,
@@ -66,9 +66,9 @@ impl<S> Drop for Ticket<'_, S> {
     }
 }
 
-/// Passes the reply to a ticket, of which `from` has everything after the xid.
+/// Forwards the reply to a ticket's request. `from` holds everything after the xid.
 ///
-/// The library gives up a connection that stays silent. So in place of the names it gets an empty one for each buffer that has arrived.
+/// The library drops a connection that stays idle, so instead of the names it receives one empty name for each buffer that has arrived.
 pub async fn pass_reply(
     xid: i32,
     mut from: Take<impl AsyncBufRead + Unpin>,

@@ -1,4 +1,4 @@
-//! Znode data within JSON: base64, or null.
+//! Serialises znode data as a base64 string, or null.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};

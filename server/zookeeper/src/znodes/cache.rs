@@ -1,4 +1,4 @@
-//! The names of children, sorted, for as long as nothing was made or deleted among them: paging through 20,000 asks for the list once.
+//! Caches sorted child names until a child is created or deleted, so that paging through 20,000 children lists them only once.
 
 use std::sync::Arc;
 
@@ -11,11 +11,10 @@ use crate::{
     session::KnownAs,
 };
 
-/// Bytes of names kept, over all ensembles.
+/// The capacity for all ensembles together.
 const KEPT_BYTES: u64 = 64 * 1024 * 1024;
-/// The memory for the names of one parent.
+/// The memory limit for the child names of one parent.
 pub const MAX_SHOWN_NAME_BYTES: usize = 24 << 20;
-/// How long they are kept at most.
 const KEPT_FOR: std::time::Duration = std::time::Duration::from_secs(30);
 
 /// The result of listing a znode's children.
@@ -29,12 +28,12 @@ struct Names {
 #[derive(Clone, Debug)]
 enum Listed {
     Whole(Arc<NameList>),
-    /// They take more than this many bytes.
+    /// The names take more than this many bytes.
     Exceeds(usize),
 }
 
 impl Names {
-    /// Whether they still are its children: making and deleting one moves `pzxid`, making the parent anew moves `czxid`.
+    /// Returns whether the entry is still valid. Creating or deleting a child changes `pzxid`, and recreating the parent changes `czxid`.
     fn hold(&self, stat: &Stat) -> bool {
         (self.pzxid, self.czxid) == (stat.pzxid, stat.czxid)
     }
@@ -44,7 +43,7 @@ impl Names {
     }
 }
 
-/// Lists of names by ensemble, by whom the ensemble knows who reads them, and by path.
+/// Child names by ensemble, session credentials and path.
 #[derive(Debug)]
 pub struct NamesCache {
     lists: Cache<(EnsembleName, KnownAs, ZnodePath), Names>,

@@ -1,4 +1,4 @@
-//! The client library's values as the model's.
+//! Conversions between the client library's types and the model's.
 
 use menagerie_model::{
     Timestamp, Zxid,
@@ -18,7 +18,7 @@ pub fn stat(stat: &ClientStat) -> Stat {
         cversion: stat.cversion,
         aversion: stat.aversion,
         ephemeral_owner: owner,
-        // See `relay`.
+        // The relay marks null data with a length of -1.
         data_length: stat.data_length.max(0),
         num_children: stat.num_children,
     }

@@ -1,4 +1,4 @@
-//! Many reads in one request, which costs a server a twentieth of single ones.
+//! Batches reads into multi-read requests, which cost a server a twentieth as much as individual reads.
 
 use std::time::Duration;
 
@@ -18,21 +18,20 @@ use crate::{
     session::Session,
 };
 
-/// The time for one answer.
 const LIMIT: Duration = Duration::from_secs(15);
-/// Bytes of paths in one request: a server hangs up on more than 1 MiB.
+/// The limit for all paths in one request. A server closes the connection above 1 MiB.
 const REQUEST: usize = 512 << 10;
-/// Znodes of unknown size in one request.
+/// The number of znodes per request if their sizes are unknown.
 const UNSIZED: usize = 32;
 
-/// One read.
+/// One read in a batch.
 #[derive(Debug)]
 pub enum Read {
     Data(ZnodePath),
     Children(ZnodePath),
 }
 
-/// What came of it.
+/// The outcome of a [`Read`].
 #[derive(Debug)]
 pub enum Answer {
     /// `None` for null data.
@@ -42,18 +41,18 @@ pub enum Answer {
     Gone,
 }
 
-/// The reply to one read among many.
+/// The reply to one read in a batch.
 #[derive(Debug)]
 pub enum Reply {
     Answer(Answer),
     /// The data didn't fit into the reply, and must be read again.
     Omitted(Stat),
-    /// The same for the names of children.
+    /// The child names didn't fit into the reply, and must be listed again.
     OmittedNames,
 }
 
 impl Reply {
-    /// Returns the size of the znode's data, if that was asked for.
+    /// Returns the size of the znode's data, if this is the reply to a data read.
     pub const fn data_bytes(&self) -> Option<usize> {
         match self {
             Self::Answer(Answer::Data(_, stat)) | Self::Omitted(stat) => Some(stat.data_length.unsigned_abs() as usize),
@@ -70,7 +69,7 @@ impl Read {
 }
 
 impl Session {
-    /// Reads each znode, and returns what `look` makes of its index and the answer. The data is not kept.
+    /// Reads each znode, and maps its index and outcome with `map`. The data isn't retained.
     pub async fn look_at<T>(
         &self,
         paths: &[ZnodePath],
@@ -108,7 +107,7 @@ impl Session {
         Ok(Reply::Answer(answer))
     }
 
-    /// Sends reads, so many in a request and all requests at once. The answers are in their order.
+    /// Sends the reads as concurrent requests of up to `batch_size` reads each. Returns the replies in the order of `reads`.
     pub(super) async fn read_many(&self, reads: &[Read], each: usize) -> Result<Vec<Reply>, ReadError> {
         let longest = reads.iter().map(|read| read.path().as_str().len()).max().unwrap_or(1);
         let requests: Vec<_> = reads.chunks(each.min(REQUEST / longest).max(1)).map(|reads| self.request(reads)).collect();
@@ -118,7 +117,7 @@ impl Session {
     }
 
     async fn request(&self, reads: &[Read]) -> Result<Vec<MultiReadResult>, Error> {
-        // The relay streams a plain reply, but holds a large multi-read.
+        // The relay streams a plain reply, but buffers a large multi-read.
         if !self.reads_many || reads.len() == 1 {
             return Ok(self.one_by_one(reads).await);
         }
@@ -136,7 +135,7 @@ impl Session {
         }
     }
 
-    /// Before 3.6 a server closes the session of who asks for many at once.
+    /// Sends each read as its own request. Before 3.6, a server closes a session that sends a multi-read.
     async fn one_by_one(&self, reads: &[Read]) -> Vec<MultiReadResult> {
         let mut asked = Vec::with_capacity(reads.len());
         for (read, omitted) in reads.iter().zip(self.stats_beyond_budget(reads).await) {

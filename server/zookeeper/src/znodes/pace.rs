@@ -1,4 +1,4 @@
-//! Whoever reads much gives way to an ensemble's own clients.
+//! Throttles bulk requests in favour of the ensemble's own clients.
 
 use std::time::Duration;
 
@@ -8,14 +8,15 @@ use tokio::time::{Instant, sleep};
 use super::ReadError;
 use crate::session::Session;
 
-/// An ensemble that takes longer for the smallest question has enough to do.
+/// An ensemble counts as busy if a trivial request takes this long.
 const BUSY: Duration = Duration::from_millis(50);
-/// Then it gets so many times as long to breathe, up to a limit: a request for many znodes is less work for it than one of its own clients.
+/// The pause as a multiple of the measured latency. It is capped, because a multi-read loads the ensemble less than one of its own clients
+/// does.
 const BREATH: u32 = 3;
 const LONGEST_BREATH: Duration = Duration::from_millis(500);
 
 impl Session {
-    /// Leaves the ensemble alone for a while if it is busy. Answers whether it was.
+    /// Pauses if the ensemble is busy, and returns whether it was.
     pub(super) async fn give_way(&self) -> Result<bool, ReadError> {
         let asked = Instant::now();
         if let Err(error @ ReadError::Lost(_)) = self.stat(&ZnodePath::root()).await {

@@ -1,4 +1,4 @@
-//! Quotas as ZooKeeper keeps them: below `/zookeeper/quota`, at the path of the znode, stand a record of its limits and one of what is used.
+//! ZooKeeper's quota format. A znode's path is mirrored under `/zookeeper/quota`, with one record for its limits and one for its usage.
 
 use menagerie_model::znode::{
     ZnodePath,
@@ -12,35 +12,34 @@ const BELOW: &str = "/zookeeper/quota";
 const LIMITS: &str = "zookeeper_limits";
 const USED: &str = "zookeeper_stats";
 
-/// Where the quota of a znode is kept.
+/// Returns the path under which a znode's quota is stored.
 pub fn kept_at(path: &ZnodePath) -> ZnodePath {
     path.ancestry().iter().skip(1).fold(below(), |at, path| at.child(path.name()))
 }
 
-/// The record of the limits, and that of what is used.
+/// Returns the paths of the limits record and the usage record.
 pub fn records(path: &ZnodePath) -> [ZnodePath; 2] {
     let at = kept_at(path);
     [at.child(LIMITS), at.child(USED)]
 }
 
-/// The znode whose quota is kept there.
+/// Returns the znode that a path in the quota tree applies to.
 pub fn owner(at: &ZnodePath) -> Option<ZnodePath> {
     let path = at.as_str().strip_prefix(BELOW)?;
     let path = if is_record(at) { path.rsplit_once('/')?.0 } else { path };
     ZnodePath::parse(ZnodePath::asked(path)).ok()
 }
 
-/// Whether it holds limits or what is used, and is not only on the way there.
+/// Returns whether the path is a limits or usage record, as opposed to one of their ancestors.
 pub fn is_record(at: &ZnodePath) -> bool {
     at.as_str().starts_with(BELOW) && [LIMITS, USED].contains(&at.name())
 }
 
-/// Whether it holds limits.
 pub fn is_of_limits(at: &ZnodePath) -> bool {
     is_record(at) && at.name() == LIMITS
 }
 
-/// The limits as ZooKeeper writes them. Servers before 3.7 read what stands before the second `=` of `bytes`.
+/// Encodes limits in ZooKeeper's format. Servers before 3.7 read only up to the second `=` after `bytes`.
 pub fn written(limits: &QuotaLimits) -> Vec<u8> {
     let one = |limit: QuotaLimit| format!("{}={}", key(limit), limits.get(&limit).map_or(-1, |most| i128::from(*most)));
     let [znodes, bytes, hard @ ..] = QuotaLimit::ALL;
@@ -48,7 +47,7 @@ pub fn written(limits: &QuotaLimits) -> Vec<u8> {
     format!("{},{}{}{}", one(znodes), one(bytes), if hard.is_empty() { "" } else { "=" }, hard.concat()).into_bytes()
 }
 
-/// What a record says, limits or what is used; what is -1 or unknown is left out.
+/// Parses a limits or usage record. Skips unknown keys and values of -1.
 pub fn read(record: &[u8]) -> QuotaLimits {
     let text = String::from_utf8_lossy(record);
     let amount = |part: &str| {
@@ -73,7 +72,7 @@ fn below() -> ZnodePath {
 }
 
 impl Session {
-    /// The quota of the last of these znodes that has one. They are asked in one go.
+    /// Returns the quota of the last of these znodes that has one. Checks them all in one batch.
     pub async fn quota(&self, path: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
         let limits: Vec<ZnodePath> = path.iter().map(|path| records(path)[0].clone()).collect();
         let told = self.stats(&limits).await?;
@@ -83,7 +82,7 @@ impl Session {
         let [limits, used] = records(path);
         let (limits, used) = futures::join!(self.data_and_stat(&limits), self.data(&used));
         let (limits, stat) = match limits {
-            // It has gone meanwhile, or may not be read.
+            // The record has just been deleted, or its ACL denies access.
             Err(ReadError::NoNode | ReadError::NoAuth) => return Ok(None),
             limits => limits?,
         };
@@ -127,7 +126,7 @@ mod tests {
             let limits: QuotaLimits = QuotaLimit::ALL.into_iter().zip(amounts).filter_map(|(limit, most)| Some((limit, most?))).collect();
             let record = written(&limits);
             assert_eq!(read(&record), limits);
-            // As servers before 3.7 take it apart.
+            // Parse the record like a server before 3.7.
             let text = String::from_utf8(record).unwrap();
             let parts: Vec<i64> = text.split(',').map(|part| part.split('=').nth(1).unwrap().parse().unwrap()).collect();
             assert_eq!(parts, amounts[..2].iter().map(|most| most.map_or(-1, |most| most as i64)).collect::<Vec<_>>());

@@ -1,4 +1,5 @@
-//! Sequence counters. A client can raise one only by creating children, so each step is a child that its transaction deletes again.
+//! Advances sequence counters. A client can only do that by creating children, so each step creates a child and deletes it in the same
+//! transaction.
 
 use std::time::Duration;
 
@@ -11,10 +12,10 @@ use crate::session::Session;
 
 const TIMEOUT: Duration = Duration::from_secs(15);
 const STEPS_PER_TRANSACTION: usize = 500;
-/// What creating and deleting a child takes in a request, beside its path twice.
+/// The request size of one create and one delete, excluding their paths.
 const STEP_BYTES: usize = 80;
 
-/// The number that a parent's next sequential child should have at least.
+/// The minimum number for a parent's next sequential child.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counter {
     pub parent: ZnodePath,
@@ -22,7 +23,7 @@ pub struct Counter {
 }
 
 impl Session {
-    /// Returns how many steps each counter lacks. A parent that is missing or unreadable lacks all.
+    /// Returns how many steps each counter is behind. A missing or unreadable parent counts as being at zero.
     pub async fn missing_steps(&self, counters: &[Counter]) -> Result<Vec<u32>, ReadError> {
         let parents: Vec<ZnodePath> = counters.iter().map(|counter| counter.parent.clone()).collect();
         let missing = |(counter, told): (&Counter, Told)| match told {
@@ -32,7 +33,7 @@ impl Session {
         Ok(counters.iter().zip(self.stats(&parents).await?).map(missing).collect())
     }
 
-    /// Advances a counter by so many steps, and returns whether it is then high enough. No client ever sees the children.
+    /// Advances a counter by `steps`, and returns whether it has reached its target. No client ever sees the children.
     pub async fn advance(&self, counter: &Counter, steps: u32) -> Result<bool, ReadError> {
         let child = counter.parent.child(&format!("menagerie-{:08x}", rand::random::<u32>()));
         let step_bytes = STEP_BYTES + 2 * child.as_str().len();

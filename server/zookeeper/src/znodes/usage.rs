@@ -1,5 +1,6 @@
-//! How much a tree holds, at a cost that grows with its depth and hardly with its size. It is read level by level, stats and names but no data; of a level that is
-//! too wide a sample stands for the rest.
+//! Estimates the size of a tree, at a cost that grows with its depth but hardly with its size.
+//!
+//! Reads stats and names level by level, but no data. A level that is too wide is sampled.
 
 mod sample;
 mod tally;
@@ -22,15 +23,15 @@ use super::{
 };
 use crate::{name_list::NameSink, session::Session};
 
-/// Znodes that are looked at in one level.
+/// The number of znodes sampled per level.
 const LEVEL: usize = 4_000;
-/// Questions, and names in their answers, between two looks at whether the ensemble is busy.
+/// The maximum number of reads, and of names in their responses, between two checks of whether the ensemble is busy.
 const AT_ONCE: usize = 200;
 const NAMES_AT_ONCE: usize = 20_000;
-/// After this time what is known has to do.
+/// After this time the measurement stops with a partial result.
 const LONGEST: Duration = Duration::from_secs(15);
 
-/// A znode of the sample, with the number of its children.
+/// A sampled znode and its child count.
 type Parent = (Sampled, usize);
 
 struct Measuring<'a> {
@@ -67,7 +68,7 @@ impl Measuring<'_> {
         Ok(level)
     }
 
-    /// Lists parents in one request, and samples at most `each` children of each.
+    /// Lists parents in one request, and samples at most `per_parent` children of each.
     async fn list(&mut self, parents: &[Parent], each: usize) -> Result<Vec<Sampler>, ReadError> {
         if let [(parent, _)] = parents {
             return Ok(Vec::from_iter(self.list_alone(parent, each).await?));
@@ -100,7 +101,7 @@ impl Measuring<'_> {
         Ok(None)
     }
 
-    /// Counts a level, and answers the parents in it.
+    /// Adds a level to the tally, and returns its znodes that have children.
     async fn count(&mut self, level: &[Sampled]) -> Result<Vec<Parent>, ReadError> {
         let mut parents = Vec::new();
         for znodes in level.chunks(AT_ONCE) {
@@ -127,7 +128,7 @@ impl Measuring<'_> {
     }
 }
 
-/// How many of the first parents are listed in one request.
+/// Returns how many of the leading parents fit into one request.
 fn listed_at_once(parents: &[Parent]) -> usize {
     let mut names = 0;
     let fitting = parents.iter().take(AT_ONCE).take_while(|(_, children)| {

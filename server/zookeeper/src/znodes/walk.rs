@@ -1,7 +1,6 @@
-//! Everything at and below a znode in one order: a znode before its children, children by name. It can be gone on with after any path, so that whoever asks
-//! in pieces needs nothing that is kept between them.
+//! Walks a subtree in pre-order, with children sorted by name. A walk can resume after any path, so paging needs no state between pages.
 //!
-//! It reads in rounds, of which several are under way, so that the server never waits for the walk.
+//! Reads are sent in rounds, several of which are in flight at once, so that the server never waits for the walk.
 
 mod frontier;
 
@@ -15,26 +14,25 @@ use self::frontier::{Frontier, Request, Round};
 use super::{ReadError, many::Reply};
 use crate::{name_list::NameRange, session::Session};
 
-/// Rounds under way, and requests in each; a busy ensemble gets one of one.
+/// The number of rounds in flight, and of requests per round. A busy ensemble gets one round of one request.
 const ROUNDS: usize = 3;
 const REQUESTS: usize = 3;
-/// After so long all rounds end, and the ensemble's latency is measured with nothing of the walk before it.
+/// After this time the rounds in flight are drained, so that the ensemble's latency is measured without the walk's own requests queued
+/// ahead.
 const UNCHECKED: Duration = Duration::from_millis(100);
-/// Reads in a request: the first ones are few, because nobody knows how large the znodes are.
+/// The number of reads per request. It starts small, because the znode sizes are unknown.
 const FEWEST: usize = 2;
 const FIRST: usize = 8;
 const MOST: usize = 200;
-/// The data that a request aims at. The relay leaves out what exceeds twice as much.
+/// The target amount of data per reply. The relay omits data beyond twice this size.
 const ANSWER: usize = 512 << 10;
 
-/// A znode as a walk finds it.
+/// A znode that a walk has read.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// Where.
     pub path: ZnodePath,
-    /// Its stat.
     pub stat: Stat,
-    /// Its data; `None` if that is null.
+    /// `None` for null data.
     pub data: Option<Vec<u8>>,
 }
 
@@ -48,28 +46,26 @@ impl Found {
 /// The next step of a walk.
 #[derive(Debug)]
 pub enum Step {
-    /// A znode.
     Found(Found),
-    /// One whose ACL refuses, and whatever is below it.
+    /// A znode whose ACL denies access. Its subtree is skipped.
     Denied(ZnodePath),
 }
 
 impl Step {
-    /// Where the walk is.
     pub const fn path(&self) -> &ZnodePath {
         let (Self::Found(Found { path, .. }) | Self::Denied(path)) = self;
         path
     }
 }
 
-/// A walk that has come so far. What goes away meanwhile is left out.
+/// A walk in progress. Znodes that are deleted during the walk are skipped.
 pub struct Walk {
     ready: vec::IntoIter<Step>,
-    /// Nothing once a round has failed or was left: only a new walk can go on.
+    /// `None` after a round has failed or was cancelled. Only a new walk can continue then.
     rest: Option<Rounds>,
-    /// Whether the ensemble was busy, and was given time.
+    /// Whether the walk has paused because the ensemble was busy.
     pub slowed: bool,
-    /// The highest znode at or above the path that the walk resumed after whose ACL hides its remaining children. It has no step.
+    /// The topmost znode, at or above the resume path, whose ACL hides its remaining children. No step is yielded for it.
     pub denied_ancestor: Option<ZnodePath>,
 }
 
@@ -78,19 +74,19 @@ type Answered = Result<(Round, Vec<Reply>), ReadError>;
 struct Rounds {
     frontier: Frontier,
     under_way: VecDeque<AbortOnDropHandle<Answered>>,
-    /// Reads in each request of the next round.
+    /// The number of reads per request in the next round.
     each: usize,
-    /// Until when the ensemble counts as calm; nothing while it is busy.
+    /// The time of the next latency check. `None` while the ensemble is busy.
     calm_until: Option<Instant>,
 }
 
 impl Walk {
-    /// From a znode on.
+    /// Starts a walk at `root`.
     pub fn from(root: &ZnodePath) -> Self {
         Self::of(Frontier::at(root))
     }
 
-    /// From a znode on, or after the path where a piece ended.
+    /// Resumes after `last`, where the previous page ended, or starts at `root` if there is none.
     pub async fn resume(session: &Session, root: &ZnodePath, last: Option<&ZnodePath>) -> Result<Self, ReadError> {
         match last {
             Some(last) => Self::after(session, root, last).await,
@@ -98,7 +94,7 @@ impl Walk {
         }
     }
 
-    /// After a path at or below the znode where it began.
+    /// Resumes after `last`, which must be at or below `root`.
     pub async fn after(session: &Session, root: &ZnodePath, last: &ZnodePath) -> Result<Self, ReadError> {
         let mut frontier = Frontier::default();
         let mut denied_ancestor = None;
@@ -123,7 +119,7 @@ impl Walk {
         Self { ready: vec::IntoIter::default(), rest, slowed: false, denied_ancestor: None }
     }
 
-    /// The next znode; nothing at the end.
+    /// Returns the next step, or `None` at the end.
     pub async fn next(&mut self, session: &Session) -> Result<Option<Step>, ReadError> {
         while self.ready.len() == 0 && self.rest.as_ref().is_none_or(|rounds| !rounds.frontier.is_empty()) {
             let mut rounds = self.rest.take().ok_or(ReadError::Lost(None))?;
@@ -136,7 +132,7 @@ impl Walk {
 }
 
 impl Rounds {
-    /// Waits for the oldest round, and answers the steps that are ready then.
+    /// Waits for the oldest round, and returns the steps that are then ready.
     async fn next(&mut self, session: &Session) -> Result<Vec<Step>, ReadError> {
         if self.under_way.is_empty() {
             let is_busy = session.give_way().await?;
@@ -172,7 +168,7 @@ impl Rounds {
         }
     }
 
-    /// Fits the size of requests to that of the znodes.
+    /// Adapts the batch size to the size of the znodes.
     fn fit(&mut self, answers: &[Reply]) {
         let sizes = answers.iter().filter_map(Reply::data_bytes);
         let (znodes, bytes) = sizes.fold((0, 1), |(znodes, bytes), size| (znodes + 1, bytes + size));

@@ -1,5 +1,7 @@
-//! Which of some znodes have other data or are gone: one watch each, set again at the next look after it fired, and removed when this is dropped. A znode that is
-//! written a thousand times between two looks costs one event.
+//! Detects data changes and deletions in a set of znodes.
+//!
+//! Each znode has one watch, which is set again by the first poll after it fires, and removed on drop. So a thousand writes between two
+//! polls cost one event.
 
 use std::collections::BTreeMap;
 
@@ -22,19 +24,20 @@ pub struct Watches {
 
 #[derive(Default)]
 struct Watched {
-    /// When its data was written, at the first look.
+    /// The `mzxid` at the first poll.
     first: Option<Zxid>,
     moved: Option<Moved>,
     fired: Option<BoxFuture<'static, ()>>,
 }
 
 impl Watches {
-    /// None is set before the first look.
+    /// Creates the set. No watch is registered until the first poll.
     pub fn of(paths: Vec<ZnodePath>) -> Self {
         Self { session: None, znodes: paths.into_iter().map(|path| (path, Watched::default())).collect() }
     }
 
-    /// What has happened since the first look. Servers before 3.6 get no watches: the oldest close a session that removes one.
+    /// Returns the changes since the first poll. Sets no watches on servers before 3.6, because the oldest of them close a session that
+    /// removes one.
     pub async fn look(&mut self, session: &Session) -> Result<Vec<(ZnodePath, Moved)>, ReadError> {
         if !session.reads_many {
             return Ok(Vec::new());

@@ -1,4 +1,4 @@
-//! Writing znodes. Writes that belong together are sent as one transaction as long as a server takes it; more are sent as several, one after the other.
+//! Writes znodes. Related writes are sent as one transaction if they fit, and otherwise as several in sequence.
 
 mod clear;
 mod made;
@@ -17,22 +17,22 @@ pub use self::clear::Missed;
 use super::{ReadError, base64_text, convert, meaning};
 use crate::{relay::to_wire, session::Session};
 
-/// The time for one transaction.
 const LIMIT: Duration = Duration::from_secs(15);
-/// Limits of a transaction, also if the ensemble takes more.
+/// The limits of one transaction, even if the ensemble accepts more.
 const MOST_BYTES: usize = 900_000;
 const MOST_WRITES: usize = 1_000;
-/// What each write of a transaction takes beyond a request of its own, and what the transaction itself takes.
+/// The overhead of each write in a transaction compared with a separate request, and the overhead of the transaction itself.
 const PER_WRITE_BYTES: usize = 1;
 const PER_TRANSACTION_BYTES: usize = 17;
 
-/// One write. Each names the version that it expects, so that it never takes away what nobody has seen.
+/// A write. It carries the expected version, so that it never overwrites a change that hasn't been read.
 ///
-/// A recreated znode starts at version 0 again, so a write also names the `czxid`. ZooKeeper can't check that; it is compared just before sending.
+/// A recreated znode starts at version 0 again, so a write also carries the `czxid`. ZooKeeper can't check that; it is compared just before
+/// sending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Write {
-    /// A new znode.
+    /// Creates a znode.
     Create {
         path: ZnodePath,
         #[serde(with = "base64_text")]
@@ -40,11 +40,11 @@ pub enum Write {
         acl: Vec<Acl>,
         mode: ZnodeMode,
         ttl_s: Option<u32>,
-        /// The sequence counter that it should have once its children are there. [`Session::write`] ignores it.
+        /// The sequence counter that the znode should have once its children exist. [`Session::write`] ignores it.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sequence: Option<u32>,
     },
-    /// Other data.
+    /// Replaces the data.
     Set {
         path: ZnodePath,
         #[serde(with = "base64_text")]
@@ -53,7 +53,7 @@ pub enum Write {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         czxid: Option<Zxid>,
     },
-    /// Another ACL; the version is that of the ACL.
+    /// Replaces the ACL. `version` is the ACL version.
     Acl {
         path: ZnodePath,
         /// Shared by all znodes of a subtree.
@@ -62,7 +62,7 @@ pub enum Write {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         czxid: Option<Zxid>,
     },
-    /// No such znode any more.
+    /// Deletes a znode.
     Delete {
         path: ZnodePath,
         version: i32,
@@ -72,14 +72,13 @@ pub enum Write {
 }
 
 impl Write {
-    /// The znode.
     pub const fn path(&self) -> &ZnodePath {
         match self {
             Write::Create { path, .. } | Write::Set { path, .. } | Write::Acl { path, .. } | Write::Delete { path, .. } => path,
         }
     }
 
-    /// The ACL that it gives the znode.
+    /// Returns the ACL that this write sets, if any.
     pub fn acl(&self) -> Option<&[Acl]> {
         match self {
             Write::Create { acl, .. } => Some(acl),
@@ -88,7 +87,7 @@ impl Write {
         }
     }
 
-    /// The transaction that created the znode it is meant for.
+    /// Returns the expected `czxid` of the target znode.
     pub const fn czxid(&self) -> Option<Zxid> {
         match self {
             Write::Create { .. } => None,
@@ -96,9 +95,9 @@ impl Write {
         }
     }
 
-    /// The size of its request, as a server counts it against `jute.maxbuffer`.
+    /// Returns the request's size, as a server counts it against `jute.maxbuffer`.
     pub fn bytes(&self) -> usize {
-        // Each string and list has a length of 4 bytes, and each ACL entry its permissions.
+        // Each string and list has a 4-byte length prefix, and each ACL entry has 4 bytes of permissions.
         let of_data = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
         let of_acl = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
         let body = match self {
@@ -111,7 +110,7 @@ impl Write {
         8 + 4 + self.path().as_str().len() + body + 4
     }
 
-    /// The size of the largest transaction that these writes should be sent in.
+    /// Returns the size of the largest transaction that these writes should be sent in.
     pub fn transaction_bytes(writes: &[Write]) -> usize {
         MOST_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
     }
@@ -120,31 +119,30 @@ impl Write {
 /// The result of a [`Write::Create`].
 #[derive(Clone, Debug)]
 pub struct Created {
-    /// Of a sequential znode, with its number.
+    /// The path, including the number of a sequential znode.
     pub path: ZnodePath,
-    /// `None` if the server didn't say (ZOOKEEPER-4026), or its answer was lost.
+    /// `None` if the server didn't report it (ZOOKEEPER-4026), or the response was lost.
     pub czxid: Option<Zxid>,
 }
 
-/// A write failed. Those of its transaction were not made, and none after it.
+/// A failed write. Its whole transaction failed with it, and no later write was sent.
 #[derive(Debug, thiserror::Error)]
 #[error("could not write znode {path}, after {done} writes")]
 pub struct WriteError {
-    /// The first that could not be made.
+    /// The path of the first write that failed.
     pub path: ZnodePath,
-    /// So many were made before.
+    /// The number of writes applied before the failure.
     pub done: usize,
-    /// So many were sent together with it; none if it failed before that.
+    /// The number of writes in the failed transaction, or 0 if it wasn't sent.
     pub sent: usize,
-    /// Why.
     #[source]
     pub cause: Error,
 }
 
 impl Session {
-    /// Makes writes in their order, and adds to `created` for each znode that was created.
+    /// Applies writes in order, and appends each new znode to `created`.
     ///
-    /// A recreated znode fails with [`Error::BadVersion`].
+    /// Fails with [`Error::BadVersion`] if a znode has been recreated.
     pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
         let mut done = 0;
         for part in parts(writes, self.request_limit.accepted_bytes()) {
@@ -174,7 +172,7 @@ impl Session {
         };
         let writes = [create, Write::Delete { path, version: 0, czxid: None }];
         let tried = timeout(LIMIT, transaction(&self.client, &writes)).await.map_err(|_| ReadError::Lost(None))?;
-        // Any other refusal meets the real writes, too.
+        // Ignore other errors, because the real writes will hit them too.
         Ok(!matches!(tried, Err((_, Error::InvalidAcl))))
     }
 
@@ -184,7 +182,7 @@ impl Session {
     }
 }
 
-/// Fails with the index of the first write whose znode isn't the one that it is meant for.
+/// Checks that no target znode has been deleted or recreated. Fails with the index of the first affected write.
 async fn check_identities(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
     if writes.iter().all(|write| write.czxid().is_none()) {
         return Ok(());
@@ -240,7 +238,7 @@ async fn transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, 
             }
             Write::Set { path, data, version, .. } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
             Write::Delete { path, version, .. } => writer.add_delete(path.as_str(), Some(*version)),
-            // They stand alone: see `parts`.
+            // Unreachable: `split_batches` puts each ACL write in a batch of its own.
             Write::Acl { .. } => Err(Error::Unimplemented),
         };
         added.map_err(|cause| (index, cause))?;
@@ -269,7 +267,7 @@ fn options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -
     }
 }
 
-/// Writes as they are sent. ZooKeeper takes no ACL into a transaction.
+/// Splits writes into batches of one request each. An ACL write gets its own, because ZooKeeper doesn't allow it in a transaction.
 fn parts(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
     let most_bytes = accepted_bytes.min(MOST_BYTES) - PER_TRANSACTION_BYTES;
     let (mut parts, mut from, mut bytes) = (Vec::new(), 0, 0);

@@ -3,27 +3,27 @@ use std::{borrow::Cow, rc::Rc};
 use super::object::{END, Known, NULL, REFERENCE, Reader, STRING};
 
 const CLASS: u8 = 0x72;
-/// Types of fields that hold objects and arrays.
+/// The type codes of object and array fields.
 const OBJECTS: [u8; 2] = *b"L[";
-/// Classes that extend each other.
+/// The maximum length of an inheritance chain.
 const DEEPEST: usize = 32;
 
-/// A class as the stream describes it.
+/// A class descriptor.
 pub struct Class<'a> {
-    /// With its package; an array's begins with `[`.
+    /// The fully qualified name. Array classes start with `[`.
     pub name: Cow<'a, str>,
-    /// How its objects are written.
+    /// The `SC_*` flags, which specify how instances are serialised.
     pub flags: u8,
-    /// Type and name of each.
+    /// The type code and name of each field.
     pub fields: Vec<(u8, Cow<'a, str>)>,
-    /// What it extends.
+    /// The superclass.
     pub parent: Option<Rc<Class<'a>>>,
-    /// How many it extends in all.
+    /// The number of superclasses.
     height: usize,
 }
 
 impl Class<'_> {
-    /// The type of the one value that an object of `java.lang` stands for, like `Long`.
+    /// Returns the primitive's type code if this is a `java.lang` wrapper class, such as `Long`.
     pub fn boxed(&self) -> Option<u8> {
         match self.fields.as_slice() {
             [(kind, field)] if field == "value" && self.name.starts_with("java.lang.") && !OBJECTS.contains(kind) => Some(*kind),
@@ -31,7 +31,7 @@ impl Class<'_> {
         }
     }
 
-    /// The name as it is in a program: `int[]` for `[I`.
+    /// Returns the name as written in Java source: `int[]` for `[I`.
     pub fn title(&self) -> Cow<'_, str> {
         let of = self.name.trim_start_matches('[');
         let element = match of {
@@ -51,12 +51,12 @@ impl Class<'_> {
 }
 
 impl<'a> Reader<'a> {
-    /// A class, described here or before.
+    /// Reads a class descriptor, or a reference to an earlier one.
     pub fn class(&mut self) -> Option<Rc<Class<'a>>> {
         self.extended(0)?
     }
 
-    /// A class that so many extend, or none.
+    /// Reads the class `depth` levels up an inheritance chain. Returns `Some(None)` at the end of the chain, and `None` for invalid input.
     fn extended(&mut self, by: usize) -> Option<Option<Rc<Class<'a>>>> {
         match self.source.byte()? {
             NULL => Some(None),

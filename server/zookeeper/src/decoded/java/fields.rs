@@ -11,15 +11,15 @@ use super::{
     source::Source,
 };
 
-/// A class that writes more than its fields.
+/// The class has a `writeObject` method, which can write more than its fields.
 const WRITES: u8 = 1;
 const SERIALIZABLE: u8 = 2;
 const EXTERNALIZABLE: u8 = 4;
-/// Externalizable, in blocks that say their length.
+/// Externalizable data is written in length-prefixed blocks.
 const IN_BLOCKS: u8 = 8;
 
 impl<'a> Reader<'a> {
-    /// The fields of an object, those of the class that all others extend first.
+    /// Reads an object's fields, starting with those of the topmost superclass.
     pub fn fields(&mut self, depth: usize, class: &Class<'a>) -> Option<()> {
         let classes: Vec<&Class> = successors(Some(class), |class| class.parent.as_deref()).collect();
         for class in classes.into_iter().rev() {
@@ -35,7 +35,8 @@ impl<'a> Reader<'a> {
         Some(())
     }
 
-    /// What a class writes by itself. Java's collections begin with how many they hold, which their elements tell as well.
+    /// Reads the data that a class's own serialisation code wrote. Skips the size that Java collections start with, because it is evident
+    /// from the elements.
     fn more(&mut self, depth: usize, class: &Class) -> Option<()> {
         let counts = class.name.starts_with("java.util.") && class.name != "java.util.Date";
         while !self.source.skip(END) {
@@ -49,7 +50,7 @@ impl<'a> Reader<'a> {
         Some(())
     }
 
-    /// The elements of an array. Bytes are one value.
+    /// Reads an array's elements. A byte array is rendered as one hex value.
     pub fn elements(&mut self, depth: usize, kind: u8) -> Option<()> {
         let count = self.source.int()?;
         if kind == b'B' {
@@ -60,7 +61,7 @@ impl<'a> Reader<'a> {
         (0..count).try_for_each(|_| self.element(depth, "", kind))
     }
 
-    /// One value of a type that is known.
+    /// Reads one value with the type code `kind`.
     pub fn element(&mut self, depth: usize, name: &str, kind: u8) -> Option<()> {
         (!self.lines.is_full()).then_some(())?;
         let source = &mut self.source;
@@ -80,7 +81,7 @@ impl<'a> Reader<'a> {
         Some(())
     }
 
-    /// Bytes that a program wrote by itself: a text, a time, or else hex.
+    /// Renders a block of raw data as a string, a timestamp or, failing that, hex.
     pub fn block(&mut self, depth: usize, bytes: &'a [u8]) {
         let mut source = Source(bytes);
         match (source.text().filter(|_| source.0.is_empty()), millis_in(bytes)) {

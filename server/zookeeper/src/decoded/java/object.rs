@@ -19,21 +19,20 @@ const LONG_BLOCK: u8 = 0x7a;
 const LONG_STRING: u8 = 0x7c;
 const ENUM: u8 = 0x7e;
 
-/// References count from here.
+/// The first handle that a stream assigns.
 const FIRST: usize = 0x7e_0000;
-/// Objects inside of objects that are read.
+/// The maximum nesting depth of objects.
 const DEEPEST: usize = 16;
-/// Things that are remembered for references.
 const MOST: usize = 20_000;
 
-/// What a reference can mean.
+/// The target of a back-reference.
 pub enum Known<'a> {
     Class(Rc<Class<'a>>),
-    /// A text, or the name of an object's class.
+    /// A string, or the name of an object's class.
     Named(Cow<'a, str>),
 }
 
-/// Reads a stream and writes what it holds.
+/// A parser that renders a stream's contents as it reads them.
 pub struct Reader<'a> {
     pub source: Source<'a>,
     pub known: Vec<Known<'a>>,
@@ -41,12 +40,12 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Reads what follows the header.
+    /// Creates a reader for the bytes after the stream header.
     pub fn of(bytes: &'a [u8]) -> Self {
         Self { source: Source(bytes), known: Vec::new(), lines: Lines::default() }
     }
 
-    /// Everything; nothing where it ends before its end.
+    /// Reads to the end of the stream. Returns `None` if it has to stop early.
     pub fn all(&mut self) -> Option<()> {
         while !self.source.0.is_empty() {
             self.value(0, "")?;
@@ -54,19 +53,19 @@ impl<'a> Reader<'a> {
         Some(())
     }
 
-    /// Notes what later references may mean, and where.
+    /// Registers a target for later references, and returns its index.
     pub fn remember(&mut self, known: Known<'a>) -> Option<usize> {
         (self.known.len() < MOST).then(|| self.known.push(known))?;
         Some(self.known.len() - 1)
     }
 
-    /// What a reference means.
+    /// Reads a handle and resolves it.
     pub fn referred(&mut self) -> Option<&Known<'a>> {
         let place = self.source.int()?.checked_sub(FIRST)?;
         self.known.get(place)
     }
 
-    /// A value, on a line that begins with its name.
+    /// Reads a value, and renders it on a line that starts with `name`.
     pub fn value(&mut self, depth: usize, name: &str) -> Option<()> {
         (depth < DEEPEST && !self.lines.is_full()).then_some(())?;
         match self.source.byte()? {

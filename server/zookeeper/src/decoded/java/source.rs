@@ -1,49 +1,47 @@
 use std::borrow::Cow;
 
-/// Bytes that are read one after the other. Lengths that they claim are checked against what is there.
+/// A cursor over bytes. Length prefixes are checked against the remaining input.
 pub struct Source<'a>(pub &'a [u8]);
 
 impl<'a> Source<'a> {
-    /// So many bytes.
     pub fn take(&mut self, count: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(count)?;
         self.0 = rest;
         Some(taken)
     }
 
-    /// A number's bytes.
     pub fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
         self.take(N)?.try_into().ok()
     }
 
-    /// One byte.
     pub fn byte(&mut self) -> Option<u8> {
         self.array().map(u8::from_be_bytes)
     }
 
-    /// A length of two bytes.
+    /// Reads a two-byte length.
     pub fn short(&mut self) -> Option<usize> {
         self.array().map(|bytes| u16::from_be_bytes(bytes).into())
     }
 
-    /// A length of four bytes.
+    /// Reads a four-byte length.
     pub fn int(&mut self) -> Option<usize> {
         self.array().map(|bytes| u32::from_be_bytes(bytes) as usize)
     }
 
-    /// Text after its length. Java writes characters beyond the first plane in its own way; those are replaced.
+    /// Reads a string with a two-byte length prefix. Characters outside the Basic Multilingual Plane become replacement characters, because
+    /// Java writes modified UTF-8.
     pub fn text(&mut self) -> Option<Cow<'a, str>> {
         let length = self.short()?;
         self.take(length).map(String::from_utf8_lossy)
     }
 
-    /// The same with a length of eight bytes.
+    /// Reads a string with an eight-byte length prefix.
     pub fn long_text(&mut self) -> Option<Cow<'a, str>> {
         let length = self.array().map(u64::from_be_bytes)?;
         self.take(usize::try_from(length).ok()?).map(String::from_utf8_lossy)
     }
 
-    /// Takes the next byte if it is this one.
+    /// Consumes the next byte if it equals `byte`, and returns whether it did.
     pub fn skip(&mut self, byte: u8) -> bool {
         let rest = self.0.strip_prefix(&[byte]);
         self.0 = rest.unwrap_or(self.0);

@@ -1,4 +1,4 @@
-//! Which children stand for their siblings. Pure.
+//! Selects the children that represent their siblings. Does no I/O.
 
 use std::{
     collections::BinaryHeap,
@@ -9,13 +9,13 @@ use menagerie_model::znode::ZnodePath;
 
 use crate::name_list::NameSink;
 
-/// A znode of the sample.
+/// A znode in the sample.
 #[derive(Clone)]
 pub struct Sampled {
     pub path: ZnodePath,
-    /// For how many of the whole tree it stands.
+    /// The number of znodes in the tree that this one represents.
     pub weight: f64,
-    /// The child of the root that it belongs to, once that is counted.
+    /// The index of the root's child that contains this znode. `None` until that child is counted.
     pub branch: Option<usize>,
 }
 
@@ -25,12 +25,13 @@ impl Sampled {
     }
 }
 
-/// Chooses children of one parent by a hash of their paths: no pattern in names misleads, and a tree that is the same tomorrow has not grown.
+/// A sample of one parent's children, selected by path hash. Naming patterns can't bias it, and an unchanged tree always gives the same
+/// estimate.
 pub struct Sampler {
     pub parent: Sampled,
-    /// The number of all its children.
+    /// The total number of children.
     pub children: u64,
-    /// The length of all their names.
+    /// The total length of the children's names.
     pub name_bytes: u64,
     max_chosen: usize,
     chosen: BinaryHeap<(u64, String)>,
@@ -61,7 +62,8 @@ impl NameSink for Sampler {
     }
 }
 
-/// The most children that any parent gives to a level: small families give all, and the large ones share what is left.
+/// Returns the maximum number of children to sample per parent. Parents with few children contribute all of them, and the others share the
+/// rest of `budget`.
 pub fn quota(mut children: Vec<usize>, level: usize) -> usize {
     children.sort_unstable();
     let mut left = level;

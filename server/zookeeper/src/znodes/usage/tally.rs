@@ -1,4 +1,4 @@
-//! The sums of a sample. Pure.
+//! Totals a sample. Does no I/O.
 
 use std::cmp::Reverse;
 
@@ -12,10 +12,10 @@ use menagerie_model::{
 
 use super::sample::{Sampled, Sampler};
 
-/// Branches that are named for each measure, and wide parents.
+/// The number of branches reported per measure, and the number of wide parents reported.
 const NAMED: usize = 30;
 const WIDE: usize = 5;
-/// The head of an answer with the length of its list, and what stands before each name.
+/// The overhead of a `getChildren` reply: the header with the list's length, and each name's length prefix.
 const HEAD: u64 = 20;
 const LENGTH: u64 = 4;
 
@@ -40,7 +40,7 @@ impl Tally {
         Self { total: Sum::at(&Sampled::root(root), stat), branches: Vec::new(), wide: Vec::new(), read: 1, is_partial: false }
     }
 
-    /// Counts a znode, and gives it back with its branch.
+    /// Counts a znode, and returns it with its branch set.
     pub fn count(&mut self, mut znode: Sampled, stat: &Stat) -> Sampled {
         self.read += 1;
         self.total.add(&znode, stat);
@@ -54,7 +54,7 @@ impl Tally {
         znode
     }
 
-    /// Takes note of a list of children that is long.
+    /// Records a parent as wide if its child list exceeds half the packet limit.
     pub fn listed(&mut self, listed: &Sampler) {
         let list_bytes = HEAD + listed.children * LENGTH + listed.name_bytes;
         if list_bytes > PACKET_LIMIT / 2 {

@@ -1,5 +1,7 @@
-//! What a walk has before it, in its order. A round asks for the first things that are not known, whichever parents they have: so requests are full in a
-//! tree of any shape, and what is read ahead grows with the depth of the tree and not with its size. Pure.
+//! The remaining work of a walk, in walk order. Does no I/O.
+//!
+//! Each round requests the first unread items, regardless of their parents. So requests are full for any tree shape, and the read-ahead
+//! grows with the tree's depth, not its size.
 
 use std::{collections::VecDeque, mem};
 
@@ -17,49 +19,49 @@ use crate::{
     relay::MAX_REPLY_DATA_BYTES,
 };
 
-/// So many names in a list count as one read.
+/// The number of listed names that count as one read.
 const NAMES_A_READ: usize = 16;
-/// A longer list is not read ahead, so that only those of the current path are held.
+/// A longer child list isn't read ahead, so that only the long lists on the current path are in memory.
 const LISTED_ALONE: usize = 10_000;
-/// Behind so many bytes that wait for their turn nothing more is read, and large data that was read earlier is dropped.
+/// The read-ahead window. Nothing beyond it is read, and large data that has moved beyond it is dropped.
 const AHEAD: usize = 4 << 20;
-/// Once so many bytes wait in all, as the small znodes of many levels can, rounds shrink to a few reads.
+/// Above this total, which the small znodes of many levels can reach, rounds shrink to a few reads.
 const MAX_HELD_BYTES: usize = 12 << 20;
-/// The paths of one round, which are copied into its requests.
+/// The limit for the paths of one round, which are copied into its requests.
 const MAX_ROUND_PATH_BYTES: usize = 512 << 10;
 const MIN_DROPPED_BYTES: usize = 1_000;
-/// The names that a walk holds, of all parents together. It exceeds the limit of one list.
+/// The memory limit for the child names of all parents together. It exceeds the limit for one list.
 const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
-/// Of a parent with more children than this, a sample is read first. A member builds each reply whole in its heap, so one request for hundreds of
-/// large znodes could exhaust that.
+/// If a parent has more children than this, a sample is read first. A member builds each entire reply on its heap, which one request for
+/// hundreds of large znodes could exhaust.
 const WIDE: usize = 32;
 const SAMPLE: usize = 2;
 
 #[derive(Default)]
 pub struct Frontier {
     slots: VecDeque<Slot>,
-    /// How many have begun.
+    /// The number of rounds started.
     rounds: u64,
 }
 
 enum Slot {
-    /// It waits for those before it.
+    /// A finished step that waits for the slots before it.
     Known(Step),
-    /// So many reads of the round with that number, which is under way.
+    /// Consecutive reads that belong to a round in flight.
     Asked { round: u64, reads: usize },
     /// A znode whose data must be read again, with its size. Its children follow in slots of their own.
     WithoutData(ZnodePath, usize),
-    /// The same, while the round with that number reads it.
+    /// A `WithoutData` znode that the round with this number is reading.
     AskedAgain(u64),
-    /// The children of a znode, of which only the number is known.
+    /// A parent whose children haven't been listed, and their count.
     Unlisted(ZnodePath, usize),
-    /// The same for a parent with very many, or with very long names. They are listed in parts.
+    /// Like `Unlisted`, for a parent with very many children or very long names, which is listed in pages.
     UnlistedRange(ZnodePath, NameRange),
-    /// Children of which only the names are known, from the index `next` on; never none.
+    /// Listed children that are unread from the index `next` on. There is always at least one.
     Unread { parent: ZnodePath, names: NameList, next: usize, size: ChildSize },
 }
 
-/// The size to expect of unread children.
+/// The expected data size of unread children.
 #[derive(Clone, Copy)]
 enum ChildSize {
     Unsampled,
@@ -86,7 +88,7 @@ pub struct Round {
 
 pub enum Request {
     Reads(Vec<Read>),
-    /// A part of the names of a parent's children.
+    /// One page of a parent's child names.
     Names(ZnodePath, NameRange),
 }
 
@@ -97,14 +99,14 @@ impl Round {
 }
 
 impl Frontier {
-    /// One znode, with whatever is below it.
+    /// Creates a frontier for the subtree at `root`.
     pub fn at(root: &ZnodePath) -> Self {
         let mut this = Self::default();
         this.put_first(root.parent().unwrap_or_else(ZnodePath::root), NameList::from_iter([root.name()]));
         this
     }
 
-    /// Puts children before everything else.
+    /// Queues children ahead of all other slots.
     pub fn put_first(&mut self, parent: ZnodePath, names: NameList) {
         if names.is_empty() {
             return;
@@ -120,7 +122,7 @@ impl Frontier {
         self.slots.is_empty()
     }
 
-    /// The steps before which nothing is unknown.
+    /// Removes and returns the finished steps at the front.
     pub fn take_ready(&mut self) -> Vec<Step> {
         let ready = self.slots.iter().take_while(|slot| matches!(slot, Slot::Known(_))).count();
         let steps = self.slots.drain(..ready).filter_map(|slot| if let Slot::Known(step) = slot { Some(step) } else { None }).collect();
@@ -129,7 +131,8 @@ impl Frontier {
         steps
     }
 
-    /// Each level of a deep tree puts its znodes before those that were read ahead, which would otherwise pile up.
+    /// Drops large data beyond the read-ahead window. It would otherwise pile up, because each level of a deep tree queues its znodes
+    /// before those that were read ahead.
     fn drop_distant_data(&mut self) {
         let mut ahead = 0;
         for slot in &mut self.slots {
@@ -156,7 +159,8 @@ impl Frontier {
         }
     }
 
-    /// So many reads at most, of the first that no other round has; none where that would be too far ahead.
+    /// Starts a round with up to `remaining` of the first reads that aren't in flight. The round is empty if they lie beyond the read-ahead
+    /// window.
     pub fn begin(&mut self, mut left: usize) -> Round {
         self.rounds += 1;
         let round = self.rounds;
@@ -229,7 +233,7 @@ impl Frontier {
         Round { request: Request::Reads(reads), number: round }
     }
 
-    /// Puts a reply in the place of each read.
+    /// Replaces each of the round's reads with its reply.
     pub fn end(&mut self, ended: Round, replies: Vec<Reply>) {
         let reads = match ended.request {
             Request::Reads(reads) => reads,

@@ -1,4 +1,4 @@
-//! Deleting many znodes while clients work on them, as the consumers of a queue do.
+//! Deletes many znodes while clients, such as a queue's consumers, are changing them.
 
 use futures::future::{join_all, try_join_all};
 use tokio::time::timeout;
@@ -7,12 +7,12 @@ use zookeeper_client::{Error, Stat};
 use super::{LIMIT, MOST_BYTES, MOST_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES, Write, WriteError, convert, transaction};
 use crate::session::Session;
 
-/// A delete that wasn't made.
+/// A delete that wasn't applied.
 #[derive(Clone, Copy, Debug)]
 pub struct Missed {
-    /// Its index among the writes.
+    /// The index in the list of deletes.
     pub index: usize,
-    /// Whether a client deleted the znode. Otherwise something in its branch has changed, and the branch stays.
+    /// Whether another client deleted the znode. Otherwise its branch has changed, and is left in place.
     pub is_gone: bool,
 }
 
@@ -34,7 +34,8 @@ impl Branch<'_> {
 }
 
 impl Session {
-    /// Deletes children of one parent, each after everything below it. A branch that has changed since it was read is left whole, and added to `missed`.
+    /// Deletes children of one parent, each after its descendants. A branch that has changed since it was read is left intact, and added to
+    /// `skipped`.
     pub async fn delete_unchanged(&self, deletes: &[Write], missed: &mut Vec<Missed>) -> Result<(), WriteError> {
         let max_bytes = self.request_limit.accepted_bytes().min(MOST_BYTES) - PER_TRANSACTION_BYTES;
         let fits = |writes: usize, bytes: usize| writes <= MOST_WRITES && bytes <= max_bytes;
@@ -82,7 +83,8 @@ impl Session {
         Ok(states)
     }
 
-    /// One transaction for all is cheapest, but beside a busy consumer it would never succeed.
+    /// Tries one transaction for all branches, then one per branch. The former is cheapest, but would never succeed against a busy
+    /// consumer.
     async fn delete_branches(&self, branches: &[Branch<'_>], missed: &mut Vec<Missed>) -> Result<(), Error> {
         let together: Vec<Write> = branches.iter().flat_map(|branch| branch.deletes).cloned().collect();
         match transaction(&self.client, &together).await {
@@ -124,7 +126,7 @@ fn state_of(deletes: &[Write], stats: &[Option<Stat>]) -> State {
     }
 }
 
-/// Groups branches into transactions. One that `fits` into none is a group of its own.
+/// Groups branches into transactions. A branch that is too large for one transaction gets its own group.
 fn group_branches(deletes: &[Write], fits: impl Fn(usize, usize) -> bool) -> Vec<Vec<Branch<'_>>> {
     let child_depth = deletes.last().map(|child| child.path().depth());
     let mut groups: Vec<Vec<Branch<'_>>> = Vec::new();

@@ -1,4 +1,4 @@
-//! What became of a write whose answer was lost.
+//! Determines the outcome of a write whose response was lost.
 
 use menagerie_model::znode::change::ZnodeMode;
 
@@ -6,9 +6,11 @@ use super::Write;
 use crate::{session::Session, znodes::ReadError};
 
 impl Session {
-    /// Whether a write is there to be seen, once this session's member knows all that the leader does. Nothing where that cannot be told. What is not there may
-    /// still be on its way, as long as the session that sent it lives. That one must not be taken up through another member to end it: a follower of 3.9.4 takes
-    /// the requests of both connections for each other's, and ends (`Committed proposal cached out of order`).
+    /// Syncs with the leader, and returns whether the write has been applied, or `None` if that can't be determined.
+    ///
+    /// A write that hasn't been applied may still be in flight while the session that sent it is alive. Don't resume that session through
+    /// another member in order to close it: a 3.9.4 follower mixes up the requests of the two connections and exits (`Committed proposal
+    /// cached out of order`).
     pub async fn has_made(&self, write: &Write) -> Option<bool> {
         self.catch_up().await.ok()?;
         let now = self.data_and_stat(write.path()).await;

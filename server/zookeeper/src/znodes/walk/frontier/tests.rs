@@ -19,7 +19,7 @@ struct Walked {
     largest_reply: usize,
 }
 
-/// Walks a tree with so many children per znode at each depth.
+/// Walks a tree in which each znode has `shape[depth]` children.
 fn walk(shape: &[usize], size_of: fn(&ZnodePath) -> usize, at_once: usize) -> Walked {
     let children_of = |path: &ZnodePath| shape.get(path.depth()).copied().unwrap_or_default();
     walk_tree(children_of, |index| index.to_string(), size_of, at_once)
@@ -122,7 +122,7 @@ fn a_tree_of_any_shape_is_read_in_full_rounds_and_little_of_it_is_held() {
 
 #[test]
 fn wide_parents_on_one_path_share_the_memory_for_names() {
-    // Each of five levels has 4 MB of names, and goes on below its first.
+    // Each of the five levels has 4 MB of names, and continues below its first child.
     let children_of = |path: &ZnodePath| if path.depth() < 5 && path.name().len() <= 1 { 400 } else { 0 };
     let name_of = |index: usize| if index == 0 { "0".to_owned() } else { format!("n{index}{}", "x".repeat(10_000)) };
     for at_once in [1, 3] {
@@ -144,6 +144,6 @@ fn long_paths_and_many_levels_of_small_znodes_hold_little() {
     let name_of = |index: usize| if index == 0 { "0".to_owned() } else { format!("n{index}{}", "x".repeat(3_000)) };
     let walked = walk_tree(chain, name_of, |_| 990, 3);
     assert_eq!(walked.paths.len(), 6_001);
-    // Three rounds are under way when the limit is reached. The whole tree takes 24 MB.
+    // Three rounds are in flight when the limit is reached. The whole tree takes 24 MB.
     assert!(walked.most_bytes <= MAX_HELD_BYTES + 3 * MAX_ROUND_PATH_BYTES + MAX_REPLY_DATA_BYTES, "{} bytes", walked.most_bytes);
 }
