@@ -1,4 +1,4 @@
-//! From the present to alerts, and from alerts to what each receiver still has to hear.
+//! Evaluates alert rules against the fleet's state, and tracks the notifications that each receiver is due.
 
 mod signs;
 mod telling;

@@ -1,4 +1,4 @@
-//! What the clients of an ensemble noticed, day by day.
+//! The daily availability of an ensemble, as its clients experienced it.
 
 use menagerie_model::{
     Health, Timestamp, Underway,
@@ -6,15 +6,15 @@ use menagerie_model::{
     timestamp::DAY,
 };
 
-/// Days of a status page.
+/// The number of days on a status page.
 const DAYS: i64 = 30;
 
-/// Where the first of them begins.
+/// Returns the start of the first day on a status page.
 pub const fn first_day(now: Timestamp) -> Timestamp {
     now.floor(DAY).plus_ms((1 - DAYS) * DAY)
 }
 
-/// What a verdict means to them.
+/// Maps a health verdict to availability for clients.
 pub fn of(health: Health, underway: Option<Underway>) -> Availability {
     match health {
         Health::Serves | Health::Degraded | Health::AtRisk => Availability::Available,
@@ -25,7 +25,9 @@ pub fn of(health: Health, underway: Option<Underway>) -> Availability {
     }
 }
 
-/// From its states, the oldest first, and the days on which anything was recorded: a state says nothing of the others.
+/// Summarises each day from the state changes, given oldest first.
+///
+/// `recorded` lists the days that have any data. Other days without a state change are unknown.
 pub fn days(states: &[(Timestamp, Availability)], recorded: &[Timestamp], now: Timestamp) -> Vec<StatusDay> {
     let ends = states.iter().skip(1).map(|(at, _)| *at).chain([now]);
     let spans: Vec<_> = states.iter().zip(ends).collect();

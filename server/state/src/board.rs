@@ -1,4 +1,4 @@
-//! The newest status of every ensemble, behind `Arc`, with the revisions that order the event streams. It never judges and never waits.
+//! The latest status of every ensemble, with the revisions that order the event streams. The table only stores statuses, and never awaits.
 
 use std::{
     collections::{BTreeMap, btree_map::Values},
@@ -10,28 +10,29 @@ use tokio::sync::watch;
 
 use super::change;
 
-/// The number of a change of the board, rising by one with each. It means nothing outside of this process: on connect a stream starts
-/// with a snapshot.
+/// A counter that increases by one with each change to the table.
+///
+/// It has no meaning outside this process, so a stream starts with a snapshot when it connects.
 pub type Revision = u64;
 
-/// An ensemble's newest status.
+/// An ensemble's latest status.
 ///
-/// Two revisions, because counters move with every probe: `changed` rises only when something other than counters, ages and events' counts
-/// differs, and only that wakes the streams; `updated` rises with every new value, and a stream sends such rows at its own slow beat.
-/// A thousand idle ensembles thus wake nobody.
+/// Counters move with every probe, so there are separate revisions. `changed` increases only when something other than counters, ages and
+/// event counts differs, and only that wakes the streams. `updated` increases with every new value, and streams send such rows at their own
+/// slow pace. A thousand idle ensembles therefore cause no wake-ups.
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The status.
     pub status: Arc<EnsembleStatus>,
-    /// The board's revision when anything at all last differed.
+    /// The revision of the last change of any kind.
     pub updated: Revision,
-    /// The board's revision when more than a counter last differed.
+    /// The revision of the last change other than to counters.
     pub changed: Revision,
-    /// The board's revision when what lists show of it last differed, but for counters.
+    /// The revision of the last change that is visible in lists, other than to counters.
     pub listed: Revision,
 }
 
-/// All rows.
+/// The latest status of every ensemble, by name.
 #[derive(Debug)]
 pub struct Board {
     rows: RwLock<Rows>,
@@ -51,37 +52,37 @@ impl Default for Board {
 }
 
 impl Board {
-    /// Every row, in order of name. Cheap: a thousand counted references.
+    /// Returns all rows, ordered by name. This only clones one `Arc` per row.
     pub fn rows(&self) -> Vec<Row> {
         self.read().by_name.values().cloned().collect()
     }
 
-    /// Every status, in order of name.
+    /// Returns all statuses, ordered by name.
     pub fn statuses(&self) -> Vec<Arc<EnsembleStatus>> {
         self.read().by_name.values().map(|row| row.status.clone()).collect()
     }
 
-    /// Looks at every row, in order of name, and copies none. Who writes waits meanwhile.
+    /// Calls `visit` with all rows, ordered by name, without copying them. Blocks writers meanwhile.
     pub fn look<T>(&self, look: impl FnOnce(Values<'_, EnsembleName, Row>) -> T) -> T {
         look(self.read().by_name.values())
     }
 
-    /// One ensemble's row.
+    /// Returns an ensemble's row.
     pub fn find(&self, name: &EnsembleName) -> Option<Row> {
         self.read().by_name.get(name).cloned()
     }
 
-    /// The board's revision now.
+    /// Returns the current revision.
     pub fn revision(&self) -> Revision {
         self.read().revision
     }
 
-    /// The board's revision when more than a counter last changed. Rows that are read afterwards are at least as new.
+    /// Returns the revision of the last change other than to counters. Rows read afterwards are at least as new.
     pub fn changed(&self) -> Revision {
         *self.wake.borrow()
     }
 
-    /// Puts a status in place of the one before. Answers whether more than counters differ, in which case the streams are woken.
+    /// Inserts or replaces a status. If more than counters changed, wakes the streams and returns `true`.
     pub fn replace(&self, status: EnsembleStatus) -> bool {
         let mut rows = self.write();
         let before = rows.by_name.get(&status.name);
@@ -103,7 +104,7 @@ impl Board {
         changed
     }
 
-    /// Takes away an ensemble that is gone. Answers whether it was there.
+    /// Removes an ensemble, and returns whether it was in the table.
     pub fn remove(&self, name: &EnsembleName) -> bool {
         let mut rows = self.write();
         if rows.by_name.remove(name).is_none() {
@@ -116,13 +117,13 @@ impl Board {
         true
     }
 
-    /// Wakes whenever a row changed by more than counters, came or went. Only the newest revision is kept: who sleeps through ten changes
-    /// wakes once and reads the rows.
+    /// Subscribes to rows being added, removed or changed by more than counters. Only the latest revision is retained, so ten missed
+    /// changes cause one wake-up.
     pub fn watch(&self) -> watch::Receiver<Revision> {
         self.wake.subscribe()
     }
 
-    // A writer that panicked cannot leave a row half written (rows are replaced whole), so a poisoned lock is as good as any.
+    // Rows are replaced as a whole, so a writer that panics can't leave one half written. Poisoning is safe to ignore.
     fn read(&self) -> RwLockReadGuard<'_, Rows> {
         self.rows.read().unwrap_or_else(PoisonError::into_inner)
     }

@@ -1,5 +1,6 @@
-//! What counts as a change: everything except counters, ages and the resource version. Every field is named here, so that a new one
-//! cannot be left out unseen.
+//! Decides what counts as a status change: everything except counters, ages and the resource version.
+//!
+//! The structs are destructured exhaustively, so that a new field can't be overlooked.
 
 use menagerie_model::{
     EnsembleStatus, Member,
@@ -10,7 +11,7 @@ use menagerie_model::{
     },
 };
 
-/// Whether more than counters, ages or the resource version differ between two statuses of one ensemble.
+/// Returns whether two statuses of an ensemble differ by more than counters, ages or the resource version.
 pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
     let EnsembleStatus {
         name,
@@ -51,7 +52,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         || any_differs(events, &after.events, event_differs)
 }
 
-/// Whether a list shows another row, but for its counters.
+/// Returns whether the ensemble's row in a list differs, ignoring counters.
 pub fn differs_in_lists(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
     let shown = |status: &EnsembleStatus| {
         let voters = (status.strip.voters.len(), status.strip.needed, status.survives());
@@ -74,7 +75,7 @@ fn member_differs(before: &Member, after: &Member) -> bool {
 
 fn seen_differs<T>(before: Option<&Seen<T>>, after: Option<&Seen<T>>, differs: fn(&T, &T) -> bool) -> bool {
     match (before, after) {
-        // A member is asked now at one port and now at another.
+        // Ignore the source, because a member isn't always polled on the same port.
         (Some(a), Some(b)) => differs(&a.value, &b.value),
         (None, None) => false,
         _ => true,
@@ -95,7 +96,7 @@ fn event_differs(before: &KubeEvent, after: &KubeEvent) -> bool {
     key(before) != key(after)
 }
 
-/// A finding that only counts further is the same finding.
+/// Compares two findings, ignoring their counters.
 fn finding_differs(before: &Finding, after: &Finding) -> bool {
     match (before, after) {
         (Finding::HeapCrowded { heap_mb: a, .. }, Finding::HeapCrowded { heap_mb: b, .. }) => a != b,

@@ -1,4 +1,4 @@
-//! What polling cost each ensemble, a minute at a time.
+//! Measures the polling traffic of each ensemble, per minute.
 
 use std::{
     collections::HashMap,
@@ -7,7 +7,7 @@ use std::{
 
 use menagerie_model::{EnsembleName, Timestamp, ensemble::polling::Traffic, timestamp::MINUTE};
 
-/// The running minute of each, and the one before.
+/// Each ensemble's traffic in the current and the previous minute.
 #[derive(Debug, Default)]
 pub struct Costs(Mutex<HashMap<EnsembleName, Minutes>>);
 
@@ -19,7 +19,7 @@ struct Minutes {
 }
 
 impl Costs {
-    /// Counts a visit.
+    /// Adds the traffic of one poll.
     pub fn add(&self, name: &EnsembleName, traffic: Traffic, now: Timestamp) {
         let mut all = self.lock();
         let Some(minutes) = all.get_mut(name) else {
@@ -34,7 +34,7 @@ impl Costs {
         minutes.running.bytes += traffic.bytes;
     }
 
-    /// The last whole minute, while it is polled.
+    /// Returns the traffic of the last complete minute, if the ensemble is still being polled.
     pub fn last(&self, name: &EnsembleName, now: Timestamp) -> Option<Traffic> {
         self.lock().get(name).filter(|minutes| now < minutes.began.plus_ms(2 * MINUTE))?.last
     }

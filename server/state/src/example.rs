@@ -1,4 +1,4 @@
-//! Statuses for the tests of this room, built in the words of the product.
+//! A builder of ensemble statuses for this crate's tests.
 
 use menagerie_model::{
     Cell, EnsembleName, EnsembleStatus, Health, Member, MemberState, Quorum, Strip, Timestamp, Underway, Zxid,
@@ -8,7 +8,7 @@ use menagerie_model::{
     },
 };
 
-/// A healthy ensemble of three in `alpha/prod`.
+/// Returns a healthy ensemble of three members in `alpha/prod`.
 pub fn status(name: &str) -> StatusExample {
     let at = Timestamp::from_ms(1_795_442_537_000);
     let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Follower], vec![]);

@@ -1,4 +1,4 @@
-//! What is not as it should be, as facts with their evidence, worst first.
+//! Derives an ensemble's findings: its problems with their evidence, worst first.
 
 mod agreement;
 mod causes;
@@ -15,10 +15,10 @@ use menagerie_model::{Health, Member, MemberState, Timestamp, ensemble::finding:
 
 use super::projection::{self, Sight};
 
-/// An election and a synchronisation take seconds. A running pod that has not served for longer, in milliseconds, does not come back by itself.
+/// An election and a sync take seconds. A running pod that hasn't served for this long won't rejoin by itself.
 const COMES_BACK_MS: i64 = 60_000;
 
-/// All findings, worst first.
+/// Returns all findings, worst first.
 pub(super) fn of(
     observed: &ObservedEnsemble,
     sights: &[Sight<'_>],
@@ -50,7 +50,10 @@ pub(super) fn of(
     unwanted::named(observed, sights, told, leader.is_some(), found)
 }
 
-/// Of an ensemble at rest only that it is, and a silent cluster; one that nobody could ask is not said to lack a leader.
+/// Drops the findings that don't apply to this health.
+///
+/// A stopped ensemble reports only that it is stopped or that its cluster is unreachable. An ensemble that can't be polled isn't reported
+/// as leaderless.
 pub(super) fn bare(health: Health, mut findings: Vec<Finding>) -> Vec<Finding> {
     if projection::at_rest(health) {
         findings.retain(|finding| matches!(finding, Finding::KubernetesSilent { .. } | Finding::Stopped { .. }));
@@ -64,7 +67,7 @@ pub(super) fn bare(health: Health, mut findings: Vec<Finding>) -> Vec<Finding> {
 fn leadership(sights: &[Sight<'_>], leader: Option<usize>) -> Option<Finding> {
     let Some(leader) = leader else { return Some(Finding::NoLeader) };
     let since = sights[leader].member.since;
-    // An answer from before the new leader began is only old. One from after it is a second leader.
+    // A claim from before the new leader took over is just stale. A later one means a second leader.
     let also = |sight: &&Sight<'_>| {
         projection::claims(sight)
             && sight.member.myid != sights[leader].member.myid
@@ -90,7 +93,7 @@ fn of_member(sight: &Sight<'_>, led: bool, now: Timestamp) -> Option<Finding> {
         MemberState::NotServing | MemberState::Starting | MemberState::ReadOnly => {
             Some(Finding::MemberNotServing { myid, pod, votes, since })
         }
-        // It runs elsewhere, which is said once for all that do.
+        // The member runs elsewhere. One finding covers all such members.
         MemberState::Unknown if member.facts.is_none() => None,
         MemberState::Unknown => Some(Finding::MemberUnreachable { myid, pod, since }),
         MemberState::Follower if led && !votes => Some(Finding::NotInVotingView { myid, pod }),
@@ -105,29 +108,32 @@ fn stays_out(member: &Member, now: Timestamp) -> bool {
     long(member.since) && long(member.facts.as_ref().and_then(|facts| facts.started_at))
 }
 
-/// What has lasted for longer than the ordinary course of things takes.
+/// Reports operator problems that have lasted longer than is normal.
 fn of_owners(observed: &ObservedEnsemble, now: Timestamp) -> impl Iterator<Item = Finding> {
     let lasting = observed.troubles.iter().filter(move |(trouble, since)| since.seconds_until(now) >= trouble.patience_s());
     lasting.map(|(trouble, since)| Finding::Owner { trouble: trouble.clone().tried(observed.default_opens), since: *since })
 }
 
 fn of_stop(observed: &ObservedEnsemble) -> Option<Finding> {
-    // An operator that was told so and has not done it yet is its object's trouble.
+    // A stop that the operator hasn't carried out yet is reported as an operator problem instead.
     let stopped = observed.stopped.as_ref().filter(|_| observed.replicas == 0)?;
     Some(Finding::Stopped { members: stopped.members, since: stopped.since, by: stopped.by.clone() })
 }
 
-/// A new template that Kubernetes brings by itself, or, with `OnDelete`, that waits for a restart.
+/// Reports a new pod template that Kubernetes is rolling out or, with `OnDelete`, that is waiting for a restart.
 fn of_template(observed: &ObservedEnsemble) -> Option<Finding> {
     if observed.outdated > 0 {
         return Some(Finding::RestartNeeded { waiting: observed.outdated });
     }
-    // With `OnDelete` the controller has only not looked at the newest change yet: nothing is replaced by it.
+    // With `OnDelete` this only means that the controller hasn't observed the latest change yet. It replaces no pods.
     let rolls = observed.rolling_out && observed.update_strategy != "OnDelete";
     rolls.then_some(Finding::RolloutRunning { updated: observed.updated_replicas, replicas: observed.replicas })
 }
 
-/// Kubernetes tells when a pod started by the second: one that started within the second of the writing may have read either, and is let pass.
+/// Reports pods that started before the settings were written.
+///
+/// Kubernetes gives start times in whole seconds. A pod that started in the second of the write may have read either version, and isn't
+/// reported.
 fn of_settings(observed: &ObservedEnsemble) -> Option<Finding> {
     let since = observed.settings_written?.whole_second();
     let started = observed.members.iter().filter_map(|member| member.facts.as_ref()?.started_at);

@@ -1,4 +1,5 @@
-//! The fleet page as a pure question to the board's rows: count, filter, sort, cut a page. Junk in a query means "no filter", never an error.
+//! Builds the fleet page from ensemble statuses: counts, filters, sorts and paginates. Invalid query values are ignored and never cause an
+//! error.
 
 mod filter;
 mod order;
@@ -17,7 +18,7 @@ use menagerie_model::{
 /// Open operations by ensemble; `None` when they could not be read.
 pub type Operations<'a> = Option<&'a HashMap<EnsembleName, OperationRow>>;
 
-/// One page of the fleet, for somebody who sees these ensembles. What they may do besides is not known here.
+/// Builds one page of the fleet from the ensembles that a user may view. The user's other permissions aren't known here.
 pub fn page(
     statuses: &[Arc<EnsembleStatus>],
     query: &FleetQuery,
@@ -44,8 +45,9 @@ pub fn page(
     }
 }
 
-/// Rows after a name, in order of name: a list that is read in pieces misses nothing and repeats nothing, whatever changes meanwhile. Answers
-/// how many match in all, too.
+/// Returns the rows after `name`, ordered by name, and the total number of matches.
+///
+/// Paging by name never skips or repeats a row, even if the fleet changes between pages.
 pub fn after<'a>(
     statuses: impl Iterator<Item = &'a Arc<EnsembleStatus>>,
     query: &FleetQuery,
@@ -64,7 +66,7 @@ pub fn after<'a>(
     (rows, matched)
 }
 
-/// One ensemble's row in the table.
+/// Builds an ensemble's row in the fleet table.
 pub fn row(status: &EnsembleStatus, operations: Operations<'_>) -> FleetRow {
     FleetRow {
         name: status.name.clone(),
@@ -83,7 +85,7 @@ pub fn row(status: &EnsembleStatus, operations: Operations<'_>) -> FleetRow {
     }
 }
 
-/// With the two worst facts, where a person would ask for them.
+/// Adds the two worst findings to the row of an ensemble that needs attention or is stopped.
 fn explained(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow {
     if !row.needs_attention() && row.health != Health::Stopped {
         return row;
@@ -93,7 +95,7 @@ fn explained(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> FleetRow
     FleetRow { why: Language::ALL.map(|language| Words::of(language).finding.facts(&worst, now)), ..row }
 }
 
-/// Counts by health, of everything, before any filter.
+/// Counts all ensembles by health, ignoring filters.
 pub fn tally(statuses: &[Arc<EnsembleStatus>], operations: Operations<'_>) -> Tally {
     let mut tally = Tally { all: statuses.len() as u32, ..Tally::default() };
     for status in statuses {
@@ -105,7 +107,7 @@ pub fn tally(statuses: &[Arc<EnsembleStatus>], operations: Operations<'_>) -> Ta
     tally
 }
 
-/// The clusters with the number of ensembles found in each.
+/// Fills in the number of ensembles in each cluster.
 pub fn counted(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]) -> Vec<ClusterState> {
     for cluster in &mut clusters {
         cluster.ensembles = statuses.iter().filter(|status| status.name.cluster == cluster.name).count() as u32;
@@ -113,7 +115,7 @@ pub fn counted(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]
     clusters
 }
 
-/// Losses that are survived; `None` where there is no quorum to lose or nobody knows.
+/// Returns how many voters the ensemble can lose, or `None` if it has no quorum or its health is unknown.
 fn survives(status: &EnsembleStatus) -> Option<u16> {
     match status.health {
         Health::Unknown | Health::NoQuorum | Health::Stopped => None,
@@ -129,7 +131,7 @@ fn operation_of<'a>(status: &EnsembleStatus, operations: Operations<'a>) -> Opti
     operations?.get(&status.name)
 }
 
-/// The page asked for, or the last one where fewer matched. Anything but a number from 1 is the first.
+/// Returns the requested page, clamped to the last one. Anything but a positive number selects the first.
 fn cut<'a, 'b>(matched: &'b [&'a EnsembleStatus], page: &str) -> (u32, &'b [&'a EnsembleStatus]) {
     let size = PAGE_ROWS as usize;
     let last = matched.len().div_ceil(size).max(1);
@@ -148,7 +150,7 @@ fn facets(statuses: &[Arc<EnsembleStatus>]) -> Facets {
     }
 }
 
-/// Every value once, with its count. Values are counted where they lie: there are thousands, and few that differ.
+/// Returns each distinct value with its count. Values are counted before they are copied, because there are thousands and few are distinct.
 fn choices<T: Eq + Hash>(values: impl Iterator<Item = T>, word: impl Fn(T) -> String) -> Vec<Choice> {
     let mut counts: HashMap<T, u32> = HashMap::new();
     for value in values {

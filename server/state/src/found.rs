@@ -1,4 +1,4 @@
-//! The findings of many ensembles by their kind: the worst first, of equals that which most have.
+//! Groups the findings of many ensembles by kind.
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
@@ -8,7 +8,7 @@ use menagerie_model::{
     fleet::findings::{FindingGroup, Found, LISTED},
 };
 
-/// The groups, without what does not count.
+/// Groups the open findings that pass `include`. Sorts the groups by severity, then by the number of affected ensembles.
 pub fn findings(
     statuses: &[Arc<EnsembleStatus>],
     counts: impl Fn(&EnsembleName, &Finding) -> bool,
@@ -34,7 +34,7 @@ pub fn findings(
     groups.into_iter().map(|(_, group)| group).collect()
 }
 
-/// An ensemble that was stopped is no fault, nor is what a change costs while it runs.
+/// Excludes findings that are expected: a stopped ensemble, and the side effects of a running change.
 fn is_open(status: &EnsembleStatus, finding: &Finding) -> bool {
     !matches!(finding, Finding::Stopped { .. }) && !status.explains(finding)
 }

@@ -1,4 +1,4 @@
-//! What is worth keeping of the present, and what can be read from what was kept.
+//! Selects the states and metrics to record, and derives events and likely causes from the recorded history.
 
 mod events;
 mod recorder;

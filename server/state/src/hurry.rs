@@ -1,4 +1,4 @@
-//! Ensembles whose members should be asked at once, in place of at their next turn, and those that somebody looks at.
+//! Tracks the ensembles that should be polled ahead of schedule, and those that users are viewing.
 
 use std::{
     collections::HashSet,
@@ -8,7 +8,7 @@ use std::{
 use menagerie_model::EnsembleName;
 use tokio::sync::Notify;
 
-/// Wishes to be asked at once.
+/// Pending requests for an immediate poll.
 #[derive(Debug, Default)]
 pub struct Hurry {
     names: Mutex<HashSet<EnsembleName>>,
@@ -17,28 +17,28 @@ pub struct Hurry {
 }
 
 impl Hurry {
-    /// Asks for fresh answers of an ensemble's members. Asking twice before they come is asking once.
+    /// Requests an immediate poll of an ensemble's members. Duplicate pending requests are merged.
     pub fn ask(&self, name: &EnsembleName) {
         self.names.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone());
         self.wake.notify_one();
     }
 
-    /// Takes the wishes.
+    /// Drains the pending requests.
     pub fn take(&self) -> HashSet<EnsembleName> {
         std::mem::take(&mut *self.names.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Somebody looks at an ensemble, so its next polls aren't put off for its being calm.
+    /// Marks an ensemble as being viewed, so that its next polls aren't delayed even if it is calm.
     pub fn attend(&self, name: &EnsembleName) {
         self.attended.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone());
     }
 
-    /// Takes those that were looked at since the last time.
+    /// Drains the ensembles that were viewed since the last call.
     pub fn take_attended(&self) -> HashSet<EnsembleName> {
         std::mem::take(&mut *self.attended.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Waits for a wish.
+    /// Waits for a request.
     pub async fn asked(&self) {
         self.wake.notified().await;
     }

@@ -1,4 +1,4 @@
-//! How long an ensemble was without a leader, and how often it changed its leader: what an operation tells about itself afterwards.
+//! Tracks leaderless periods and elections per ensemble, for the summary of a finished operation.
 
 use std::{
     collections::HashMap,
@@ -7,22 +7,22 @@ use std::{
 
 use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
 
-/// Gaps and elections kept for each ensemble; an operation on the largest one sees fewer.
+/// The number of gaps, and of elections, retained per ensemble. An operation on the largest ensemble causes fewer.
 const KEPT: usize = 64;
 
-/// Leaders of all ensembles over time.
+/// The leader history of every ensemble.
 #[derive(Debug, Default)]
 pub struct LeaderWatch {
     ensembles: Mutex<HashMap<EnsembleName, Track>>,
 }
 
-/// What was seen since a moment.
+/// Leader outages and elections within a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Leaderless {
-    /// The longest gap between two answers that named a leader, in milliseconds, where it was lost or changed between them. The probes'
-    /// interval is part of it, so it is an upper bound.
+    /// The longest gap between two responses from a leader, if the leader was lost or changed in between. It includes the poll interval, so
+    /// it is an upper bound.
     pub longest_ms: u64,
-    /// Changes of leader, the same server's next epoch included.
+    /// The number of leader changes, including re-elections of the same server in a new epoch.
     pub elections: u16,
 }
 
@@ -42,7 +42,7 @@ struct Named {
 }
 
 impl LeaderWatch {
-    /// Takes in an ensemble's newest status.
+    /// Records the leader in an ensemble's latest status.
     pub fn note(&self, status: &EnsembleStatus) {
         let named = status.leader.and_then(|index| status.members.get(usize::from(index))).and_then(|member| {
             let seen = member.srvr.as_ref()?;
@@ -55,17 +55,16 @@ impl LeaderWatch {
         }
     }
 
-    /// What was seen since a moment, a gap that still lasts included.
+    /// Returns the statistics from `since` to `now`, including an ongoing gap.
     pub fn since(&self, name: &EnsembleName, since: Timestamp, now: Timestamp) -> Leaderless {
         self.lock().get(name).map(|track| track.since(since, now)).unwrap_or_default()
     }
 
-    /// Drops an ensemble that is gone.
     pub fn forget(&self, name: &EnsembleName) {
         self.lock().remove(name);
     }
 
-    // Tracks are changed by code that does not panic, so a poisoned lock is as good as any.
+    // Updates don't panic, so lock poisoning can be ignored.
     fn lock(&self) -> MutexGuard<'_, HashMap<EnsembleName, Track>> {
         self.ensembles.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -82,7 +81,7 @@ impl Track {
             if elected {
                 keep(&mut self.elections, new.at);
             }
-            // The last leader's last answer may still stand while nothing new came: that is no answer after the loss.
+            // The old leader's cached response may reappear. It predates the loss, so it doesn't end the gap.
             if self.lost && !elected && new.at <= last.at {
                 return;
             }

@@ -1,5 +1,7 @@
-//! The present in memory: observed objects and the last answers, folded into one status per ensemble, and kept as the newest row of each.
-//! Nothing here performs input or output or reads a clock.
+//! The state of the fleet in memory.
+//!
+//! [`FleetState`] combines observed Kubernetes objects and poll results into one status per ensemble, and [`StatusTable`] holds the latest
+//! of each. This crate must not perform I/O or read a clock, so it doesn't depend on the store, Kubernetes or ZooKeeper crates.
 
 pub mod alerts;
 pub mod availability;

@@ -1,5 +1,7 @@
-//! What Prometheus may count: requests, probes, operations, streams, and at each scrape what is in memory of ensembles and clusters. Labels hold
-//! words of ours and names from Kubernetes, never what somebody typed. `docs/permissions.md` documents every name; a test compares the two.
+//! Prometheus metrics for requests, probes, operations and streams, plus the state of ensembles and clusters at each scrape.
+//!
+//! Labels hold only fixed values and Kubernetes names, never user input. `docs/permissions.md` documents every metric, and a test checks
+//! that it matches.
 
 #[cfg(test)]
 mod chart;
@@ -21,10 +23,10 @@ type Counters<const N: usize> = Family<Labels<N>, Counter>;
 type Gauges<const N: usize> = Family<Labels<N>, Gauge>;
 type Histograms<const N: usize> = Family<Labels<N>, Histogram>;
 
-/// Seconds: from a page out of memory to a request that waits for Kubernetes and Postgres.
+/// Histogram buckets in seconds, ranging from a page served from memory to a request that waits for Kubernetes and Postgres.
 const BUCKETS: [f64; 7] = [0.005, 0.02, 0.1, 0.5, 1.0, 2.5, 10.0];
 
-/// Everything that is counted in one process.
+/// The metrics of one process.
 #[derive(Debug)]
 pub struct Metrics {
     requests: Counters<3>,
@@ -37,7 +39,7 @@ pub struct Metrics {
     streams: Gauges<1>,
     present: Present,
     registry: Registry,
-    /// One scrape at a time, or one would read while another one clears.
+    /// Serialises scrapes, so that one doesn't read the gauges while another clears them.
     scraping: Mutex<()>,
 }
 
@@ -77,7 +79,7 @@ impl Metrics {
         self.present.register(registry);
     }
 
-    /// An answered request. `route` is the router's own pattern, so that there are as many as addresses in the code.
+    /// Records a handled request. `route` is the router's pattern, which bounds the label's cardinality.
     pub fn request(&self, method: &str, route: &str, status: u16, took: Duration) {
         let method =
             ["GET", "POST", "HEAD", "DELETE", "PUT", "PATCH", "OPTIONS"].into_iter().find(|known| *known == method).unwrap_or("other");
@@ -86,7 +88,6 @@ impl Metrics {
         self.requests.get_or_create(&[method, route, ("class", format!("{}xx", status / 100))]).inc();
     }
 
-    /// A question to a member.
     pub fn probe(&self, question: &'static str, answered: bool, took: Duration) {
         let labels = [("question", question.to_owned())];
         self.probes_asked.get_or_create(&labels).inc();
@@ -94,17 +95,16 @@ impl Metrics {
         self.probe_seconds.get_or_create(&labels).observe(took.as_secs_f64());
     }
 
-    /// An operation that was recorded.
+    /// Counts a newly stored operation.
     pub fn operation_begun(&self, action: ActionKind) {
         self.operations_begun.get_or_create(&[("action", action.key().to_owned())]).inc();
     }
 
-    /// An operation that ended.
     pub fn operation_ended(&self, action: ActionKind, state: OperationState) {
         self.operations_ended.get_or_create(&[("action", action.key().to_owned()), ("state", state.key().to_owned())]).inc();
     }
 
-    /// A stream that opened: it counts as open until this is dropped. `door` is `page` or `rest`.
+    /// Counts a stream as open until the returned guard is dropped. `endpoint` is `page` or `rest`.
     pub fn stream(&self, door: &'static str) -> OpenStream {
         let gauge = self.streams.get_or_create_owned(&[("door", door.to_owned())]);
         gauge.inc();
@@ -112,7 +112,7 @@ impl Metrics {
     }
 }
 
-/// A stream that is open.
+/// A guard that decrements the gauge of open streams when dropped.
 #[derive(Debug)]
 pub struct OpenStream(Gauge);
 

@@ -1,5 +1,6 @@
-//! What is known now: the objects of each ensemble, the answers of its members, and the status folded from both. Whoever learns something
-//! puts it here, and the row on the board follows at once. Nothing is asked from here.
+//! The current state of the fleet: each ensemble's Kubernetes objects, its members' probe results, and the status computed from both.
+//!
+//! Callers push updates, and the status table reflects them immediately. This module makes no requests.
 
 mod known;
 
@@ -19,48 +20,47 @@ use super::{
     underway::{self, OpenOperations},
 };
 
-/// So long an answer on the client port stands for that port, and so long a silent AdminServer is left alone.
+/// How long a response on the client port counts as proof that the port works.
 const PLAINLY_MS: i64 = 30_000;
 const ADMIN_AGAIN_MS: i64 = 60_000;
-/// How long TLS isn't tried again after it failed.
+/// The delay before TLS is retried after a failure.
 const TLS_AGAIN_MS: i64 = 30_000;
-/// So long a port that will speak may take before its first word.
+/// How long a plaintext port may take to respond for the first time.
 const MUTE_MS: i64 = 10_000;
-/// So long an ensemble is healthy before it counts as calm.
+/// How long an ensemble must be healthy to count as calm.
 const CALM_MS: i64 = 60_000;
 
-/// Objects, answers and the board.
+/// The Kubernetes objects, probe results and statuses of all ensembles.
 #[derive(Debug, Default)]
 pub struct Present {
-    /// The newest row per ensemble.
+    /// The latest status of each ensemble.
     pub board: Board,
-    /// Whose members should be asked at once.
     pub hurry: Hurry,
-    /// Gaps without a leader, and elections.
+    /// Leaderless periods and elections.
     pub leaders: LeaderWatch,
-    /// What polling costs.
+    /// The cost of polling.
     pub costs: Costs,
-    /// The operations that hold ensembles, of all replicas. Who changes them has those judged again that they concern.
+    /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,
     known: RwLock<Ensembles>,
-    /// One fold at a time, or a status of a moment ago could overtake the present one on its way to the board.
+    /// Serialises refreshes, so that an older status can't overwrite a newer one in the table.
     folding: Mutex<()>,
 }
 
 impl Present {
-    /// An ensemble's objects, or those of a part of one, read again.
+    /// Updates the Kubernetes objects of an ensemble, or of one of its parts.
     pub fn observe(&self, observed: ObservedEnsemble, silent_since: Option<Timestamp>, now: Timestamp) {
         let name = self.change(|known| known.observe(observed, silent_since));
         self.fold(&name, now);
     }
 
-    /// Objects that are no longer there.
+    /// Removes an ensemble or part whose objects were deleted.
     pub fn forget(&self, name: &EnsembleName, now: Timestamp) {
         let changed = self.change(|known| known.forget(name));
         self.follow(changed, now);
     }
 
-    /// Forgets what is no longer among the names that a cluster was just read to have.
+    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing.
     pub fn keep(&self, cluster: &str, there: &HashSet<EnsembleName>, now: Timestamp) {
         for gone in self.read(|known| known.missing(cluster, there)) {
             self.forget(&gone, now);
@@ -69,7 +69,7 @@ impl Present {
         self.follow(changed, now);
     }
 
-    /// Who belonged to ensembles when their members said so last: for those of which nobody can be asked now.
+    /// Restores the last reported configurations, for ensembles whose members can't be polled now.
     pub fn remember(&self, remembered: Vec<Remembered>, now: Timestamp) {
         let changed = self.change(|known| {
             known.remember(remembered);
@@ -78,7 +78,7 @@ impl Present {
         self.follow(changed, now);
     }
 
-    /// Judges these ensembles again, and takes those off the board that are none any more.
+    /// Refreshes these ensembles, and removes those that no longer exist from the status table.
     fn follow(&self, changed: Vec<EnsembleName>, now: Timestamp) {
         for name in changed {
             if self.read(|known| known.get(&name).is_some()) {
@@ -91,12 +91,12 @@ impl Present {
         }
     }
 
-    /// The ensemble that objects of this name belong to: most often it has that name itself.
+    /// Returns the ensemble that a part belongs to. Usually both have the same name.
     pub fn whole_of(&self, part: &EnsembleName) -> EnsembleName {
         self.read(|known| known.whole_of(part).unwrap_or(part).clone())
     }
 
-    /// A cluster that stopped answering, or answers again.
+    /// Records since when a cluster has been unreachable, or with `None` that it has recovered.
     pub fn silence(&self, cluster: &str, since: Option<Timestamp>, now: Timestamp) {
         for name in self.names().into_iter().filter(|name| name.cluster == cluster) {
             let before = self.change(|known| known.get_mut(&name).map(|entry| std::mem::replace(&mut entry.silent_since, since)));
@@ -106,39 +106,39 @@ impl Present {
         }
     }
 
-    /// A member's answer.
+    /// Applies a member's probe result and refreshes the status.
     pub fn probed(&self, name: &EnsembleName, pod: &str, now: Timestamp, learn: impl FnOnce(&mut ProbeMemory)) {
         if self.note(name, pod, learn).is_some() {
             self.fold(name, now);
         }
     }
 
-    /// An answer that reaches the board with the next fold.
+    /// Applies a probe result without refreshing the status. It shows after the next refresh.
     pub fn note<T>(&self, name: &EnsembleName, pod: &str, learn: impl FnOnce(&mut ProbeMemory) -> T) -> Option<T> {
         self.change(|known| known.get_mut(name).map(|entry| learn(entry.probes.entry(pod.to_owned()).or_default())))
     }
 
-    /// Whether an ensemble has been healthy for a while under a leader that is seen, and no operation holds it.
+    /// Returns whether an ensemble has been healthy for a while, with a visible leader and no open operation.
     pub fn is_calm(&self, name: &EnsembleName, now: Timestamp) -> bool {
         let is_well = |status: &EnsembleStatus| status.health == Health::Serves && status.leader.is_some() && status.underway.is_none();
         let is_free = self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
         is_free && self.board.find(name).is_some_and(|row| is_well(&row.status) && row.status.since.plus_ms(CALM_MS) <= now)
     }
 
-    /// The voting view, by a member that was asked for it just now.
+    /// Records the voting view that a member has just reported.
     pub fn told_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
         if self.change(|known| known.get_mut(name).map(|entry| entry.told.view = Some((now, view))).is_some()) {
             self.fold(name, now);
         }
     }
 
-    /// The committed configuration, read just now: it says who belongs to the ensemble.
+    /// Records the committed configuration that was just read. It determines which members belong to the ensemble.
     pub fn told_config(&self, name: &EnsembleName, config: Committed, now: Timestamp) {
         let changed = self.change(|known| known.configure(name, config));
         self.follow(changed, now);
     }
 
-    /// Whether each of these pods was asked after that moment and answered that it serves.
+    /// Returns whether each of these pods was polled after `since` and reported that it is serving.
     pub fn heard_since(&self, name: &EnsembleName, mut pods: impl Iterator<Item = String>, since: Instant) -> bool {
         self.read(|known| {
             let probes = known.get(name).map(|entry| &entry.probes);
@@ -146,12 +146,12 @@ impl Present {
         })
     }
 
-    /// Whether the client port of the pod with that uid answers nothing but TLS, as was tried.
+    /// Returns whether a probe found that the pod's client port accepts only TLS.
     pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
         self.remembers(name, pod, uid, |memory| memory.tls_only == Some(true))
     }
 
-    /// Returns the port that a pod takes clients at by TLS, if that isn't the ensemble's client port.
+    /// Returns the pod's TLS client port, if it differs from the ensemble's client port.
     pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> Option<u16> {
         let mut port = None;
         self.remembers(name, pod, uid, |memory| {
@@ -161,7 +161,8 @@ impl Present {
         port
     }
 
-    /// Returns why TLS failed a moment ago with a pod that has never answered there. Each failed handshake leaves a stack trace in its log.
+    /// Returns the cause of a recent TLS failure with a pod that has never responded on that port. Each failed handshake leaves a stack
+    /// trace in the pod's log.
     pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> Option<String> {
         let mut cause = None;
         self.remembers(name, pod, uid, |memory| {
@@ -172,20 +173,21 @@ impl Present {
         cause
     }
 
-    /// Whether a pod has never answered at the client port, and has no known port for TLS either.
+    /// Returns whether a pod has never responded on the client port and has no known TLS port either.
     pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
         !self.remembers(name, pod, uid, |memory| {
             memory.tls_only == Some(true) || memory.plainly.is_some() || memory.not_serving_at.is_some()
         })
     }
 
-    /// Whether the pod's AdminServer failed to answer a moment ago.
+    /// Returns whether the pod's AdminServer recently failed to respond.
     pub fn is_admin_silent(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
         self.remembers(name, pod, uid, |memory| memory.admin_silent.is_some_and(|at| at.plus_ms(ADMIN_AGAIN_MS) > now))
     }
 
-    /// Whether the AdminServer may answer for the client port: that one served a moment ago, or up to `longer` before, and the AdminServer is not known to be
-    /// silent.
+    /// Returns whether the AdminServer may be polled instead of the client port.
+    ///
+    /// The client port must have served within `CLIENT_PORT_TTL_MS` plus `extra_ttl`, and the AdminServer must not have failed recently.
     pub fn may_be_quiet(&self, name: &EnsembleName, pod: &str, uid: &str, longer: Duration, now: Timestamp) -> bool {
         let plainly_ms = PLAINLY_MS + longer.as_millis() as i64;
         let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
@@ -195,14 +197,15 @@ impl Present {
         })
     }
 
-    /// Whether that is worth a try: it has never said a word for a while, and was not greeted yet. One that only starts slowly would log an error for it.
+    /// Returns whether a TLS handshake is worth trying: the pod has never responded, has had time to, and TLS hasn't been tried yet. A
+    /// server that is only slow to start would log the handshake as an error.
     pub fn may_want_tls(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
         let spoke = |memory: &ProbeMemory| memory.srvr.is_some() || memory.not_serving_at.is_some();
         let is_mute = |memory: &ProbeMemory| memory.mute_since.is_some_and(|since| since.plus_ms(MUTE_MS) <= now) && !spoke(memory);
         self.remembers(name, pod, uid, |memory| memory.tls_only.is_none() && is_mute(memory))
     }
 
-    /// Whether the package's public default makes a client the super-user of an ensemble, as was just tried.
+    /// Records whether the package's publicly known default password gives super-user access to an ensemble.
     pub fn tried_default(&self, name: &EnsembleName, opens: bool, now: Timestamp) {
         self.change(|known| {
             if let Some(entry) = known.get_mut(name) {
@@ -212,7 +215,7 @@ impl Present {
         self.fold(name, now);
     }
 
-    /// Whether the settings of an ensemble that this panel made leave the AdminServer's copies open, as was just read.
+    /// Records whether the settings of an ensemble created by Menagerie leave the AdminServer's snapshot endpoint open.
     pub fn read_copies(&self, name: &EnsembleName, open: bool, now: Timestamp) {
         self.change(|known| {
             if let Some(entry) = known.get_mut(name) {
@@ -222,7 +225,7 @@ impl Present {
         self.fold(name, now);
     }
 
-    /// Judges an ensemble again: time alone can make an answer too old.
+    /// Recomputes an ensemble's status. Even without new input, a response may have expired.
     pub fn fold(&self, name: &EnsembleName, now: Timestamp) {
         let _folding = self.folding.lock().unwrap_or_else(PoisonError::into_inner);
         let before = self.board.find(name);
@@ -242,13 +245,14 @@ impl Present {
         }
     }
 
-    /// Judges those again that an operation held before or holds now.
+    /// Refreshes the ensembles that had an open operation before, or have one now.
     pub fn operated(&self, before: &OpenOperations, now_open: &OpenOperations, now: Timestamp) {
         let held: HashSet<&EnsembleName> = [before, now_open].into_iter().flatten().flat_map(|open| open.keys()).collect();
         held.into_iter().for_each(|name| self.fold(name, now));
     }
 
-    /// Judges those of a cluster again whose operators' objects are in trouble: by lasting it becomes a finding, and nobody else tells of that.
+    /// Refreshes the ensembles of a cluster that have an operator problem. A problem becomes a finding once it has lasted long enough, and
+    /// no event signals that.
     pub fn ripen(&self, cluster: &str, now: Timestamp) {
         let troubled = |observed: &Arc<ObservedEnsemble>| observed.name.cluster == cluster && !observed.troubles.is_empty();
         for observed in self.all_observed().into_iter().filter(troubled) {
@@ -256,17 +260,17 @@ impl Present {
         }
     }
 
-    /// Every ensemble's name.
+    /// Returns the names of all ensembles.
     pub fn names(&self) -> Vec<EnsembleName> {
         self.read(|known| known.names().cloned().collect())
     }
 
-    /// One ensemble's objects.
+    /// Returns the Kubernetes objects of an ensemble.
     pub fn observed(&self, name: &EnsembleName) -> Option<Arc<ObservedEnsemble>> {
         self.read(|known| known.get(name).map(|entry| entry.observed.clone()))
     }
 
-    /// Every ensemble's objects.
+    /// Returns the Kubernetes objects of all ensembles.
     pub fn all_observed(&self) -> Vec<Arc<ObservedEnsemble>> {
         self.read(|known| known.values().map(|entry| entry.observed.clone()).collect())
     }
@@ -278,7 +282,7 @@ impl Present {
         })
     }
 
-    // Entries are changed in place by small closures that do not panic, so a poisoned lock is as good as any.
+    // Entries are updated in place by small closures that don't panic, so lock poisoning can be ignored.
     fn read<T>(&self, look: impl FnOnce(&Ensembles) -> T) -> T {
         look(&self.known.read().unwrap_or_else(PoisonError::into_inner))
     }

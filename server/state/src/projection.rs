@@ -1,5 +1,7 @@
-//! Objects and answers folded into one status. Pure: the clock, the answers and the status before are given. Ready is not serving, an answer
-//! that is too old is no answer, and what nobody knows stays unknown.
+//! Computes an ensemble's status from its Kubernetes objects and probe results.
+//!
+//! The computation is pure: the time, the probe results and the previous status are arguments. A Ready pod isn't assumed to be serving,
+//! expired responses are ignored, and unknown values stay unknown.
 
 mod elsewhere;
 mod lag;
@@ -22,16 +24,18 @@ pub(super) use voters::is_pod_of;
 use self::voters::Voters;
 use super::{change, findings, verdict};
 
-/// A member while it is being folded: what Kubernetes says, what it answered, and what follows.
+/// A member's status under construction, with the probe results that it is based on.
 pub(super) struct Sight<'a> {
-    /// What its present pod answered.
+    /// The probe results of the current pod.
     pub memory: &'a ProbeMemory,
-    /// Folded so far.
+    /// The status computed so far.
     pub member: Member,
 }
 
-/// One status. `told` is what members said of the whole ensemble; `previous` is the status before, for everything that has a "since"; `silent_since`
-/// says since when the cluster's API does not answer, which makes the objects old, but not the members' own answers.
+/// Computes the status of an ensemble.
+///
+/// `reported` is the configuration according to the members. `previous` supplies the `since` timestamps. `unreachable_since` is set while
+/// the cluster's API server is unreachable, which makes the objects stale but not the members' responses.
 pub fn project(
     observed: &ObservedEnsemble,
     probes: &Probes,
@@ -103,14 +107,16 @@ pub fn project(
 }
 
 impl Sight<'_> {
-    /// The answer of a member that serves or reads now.
+    /// Returns the `srvr` response of a member that is currently serving or read-only.
     pub fn fresh(&self) -> Option<&Srvr> {
         self.member.fresh().map(|seen| &seen.value)
     }
 }
 
-/// Keeps "since" while the state stays the same, and from the moment that a member ceased to serve for as long as it is not seen to: starting,
-/// electing, down and unknown follow each other in a member that cannot come back. A new pod that serves serves anew.
+/// Sets each member's `since`, keeping the previous value while the state is unchanged.
+///
+/// Starting, not serving, down and unknown count as one state, because a member that can't recover cycles through them. A new pod that is
+/// serving resets the time.
 fn remember(sights: &mut [Sight<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
     for Sight { member, .. } in sights {
         let same_pod = |before: &Member| before.facts.as_ref().map(|f| &f.uid) == member.facts.as_ref().map(|f| &f.uid);
@@ -131,7 +137,7 @@ fn draw(sights: &mut [Sight<'_>], led: bool) {
     }
 }
 
-/// A member with a lasting fault isn't on its way back, whatever its pod does at the moment.
+/// Shows members with a lasting fault as down. They aren't recovering, whatever their pods are doing at the moment.
 fn draw_faulty_as_down(sights: &mut [Sight<'_>], findings: &[Finding]) {
     for Sight { member, .. } in sights.iter_mut().filter(|sight| !sight.member.state.serves()) {
         let is_its_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_pass() && members.contains(&member.myid));
@@ -141,7 +147,6 @@ fn draw_faulty_as_down(sights: &mut [Sight<'_>], findings: &[Finding]) {
     }
 }
 
-/// Whether a health says that nothing is meant to run.
 pub(super) const fn at_rest(health: Health) -> bool {
     matches!(health, Health::Stopped)
 }

@@ -1,21 +1,19 @@
-//! Finding ensembles, members, nodes and deeds by parts of their names, the best first. Only where nothing has the words, names that are like them count:
-//! then somebody mistyped.
+//! Searches ensembles, members, nodes and actions by substring. If nothing matches, it assumes a typo and falls back to fuzzy matching.
 
 use std::{collections::BTreeMap, sync::Arc};
 
 use menagerie_i18n::Words;
 use menagerie_model::{EnsembleStatus, Language, action::ActionKind, fleet::search::Found};
 
-/// So many are found at most, and so many of the members of one search.
 const MOST: usize = 20;
 const MEMBERS: usize = 8;
-/// A word is like a name from here on (Jaro-Winkler, 0 to 1), and from so many letters on.
+/// The minimum Jaro-Winkler similarity (0 to 1) of a fuzzy match.
 const LIKENESS: f64 = 0.85;
 const LETTERS: usize = 4;
-/// So many letters name a deed.
+/// The minimum length of a term that selects an action.
 const NAMES_A_DEED: usize = 3;
 
-/// Everything that has all the words.
+/// Returns the results that match every term of `query`, best first.
 pub fn search(statuses: &[Arc<EnsembleStatus>], typed: &str) -> Vec<Found> {
     let words: Vec<String> = typed.to_lowercase().split_whitespace().map(str::to_owned).collect();
     if words.is_empty() {
@@ -30,7 +28,7 @@ pub fn search(statuses: &[Arc<EnsembleStatus>], typed: &str) -> Vec<Found> {
     found.into_iter().map(|(_, found)| found).collect()
 }
 
-/// How well a word fits a name; nothing where it does not.
+/// A function that scores a term against a name. Zero means no match.
 type Fit = fn(&str, &str) -> u16;
 
 fn matching(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u16, Found)> {
@@ -46,7 +44,7 @@ fn matching(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec
             if let Some(node) = node.filter(|node| words.iter().all(|word| fit(word, node) > 0)) {
                 *nodes.entry((&status.name.cluster, node)).or_default() += 1;
             }
-            // A pod has its ensemble's name in its own: only who asks for more means the pod.
+            // A pod's name contains its ensemble's name, so list the pod only if a term matches more than that.
             let is_meant = |word: &String| member.pod.contains(word.as_str()) && !status.name.name.contains(word.as_str());
             if members.len() < MEMBERS && words.iter().any(is_meant) && words.iter().all(|word| fit(word, &member.pod) > 0) {
                 let (ensemble, pod) = (status.name.clone(), member.pod.clone());
@@ -60,7 +58,7 @@ fn matching(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec
     found
 }
 
-/// The mean of how well each word fits, where all do.
+/// Returns the mean score of the terms, if all of them match.
 fn ensemble(status: &EnsembleStatus, words: &[String], fit: Fit) -> Option<u16> {
     let name = &status.name;
     let best =
@@ -69,7 +67,7 @@ fn ensemble(status: &EnsembleStatus, words: &[String], fit: Fit) -> Option<u16> 
     Some(sum / u16::try_from(words.len()).unwrap_or(u16::MAX))
 }
 
-/// `restart orders`: a deed with the ensembles that the other words name.
+/// Matches queries such as `restart orders`: one term selects an action, and the others select ensembles.
 fn deeds(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u16, Found)> {
     let named = words.iter().enumerate().find_map(|(at, word)| Some((at, deed(word)?)));
     let Some((at, action)) = named.filter(|_| words.len() > 1) else { return Vec::new() };
@@ -80,7 +78,7 @@ fn deeds(statuses: &[Arc<EnsembleStatus>], words: &[String], fit: Fit) -> Vec<(u
     statuses.iter().filter_map(found).collect()
 }
 
-/// The deed that a word begins, in any language.
+/// Returns the action whose title starts with `term` in any language.
 fn deed(word: &str) -> Option<ActionKind> {
     let says =
         |action: &ActionKind| Language::ALL.into_iter().any(|l| (Words::of(l).plan.title_of)(*action).to_lowercase().starts_with(word));

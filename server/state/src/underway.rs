@@ -1,5 +1,7 @@
-//! Whether what an ensemble's health complains of is done on purpose. It explains nothing that has gone wrong: a member that keeps ending, a second one that is
-//! out, an operation that waits for a person.
+//! Decides whether an intended change explains an ensemble's poor health.
+//!
+//! Maintenance never hides a real problem, such as a crash-looping member, a second member that is down, or an operation that is waiting
+//! for a user.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -17,14 +19,14 @@ use menagerie_model::{
 /// Open operations by ensemble; `None` while they cannot be read.
 pub type OpenOperations = Option<Arc<HashMap<EnsembleName, OperationRow>>>;
 
-/// Within this time a new ensemble serves, and the next member of a rollout comes back.
+/// The time allowed for a new ensemble to start serving, or for a member to come back during a rollout.
 const COMES_UP_MS: i64 = 180_000;
-/// For so long all followers may be out together: their leader restarts, and they elect the next one.
+/// How long all followers may be out of service at once, to elect a new leader while the old one restarts.
 const ELECTION_MS: i64 = 15_000;
-/// A container that ended once may have been too early for its name or its volume.
+/// The container restarts that are tolerated. The first start may come before the pod's DNS name or volume is ready.
 const MAY_END: u32 = 1;
 
-/// Notes it, and draws who is out for that reason as somebody who comes back.
+/// Sets the maintenance on `status`, and shows the members that are down because of it as syncing.
 pub(super) fn note(status: &mut EnsembleStatus, underway: Option<Underway>) {
     status.underway = underway;
     if underway.is_none() {
@@ -34,7 +36,7 @@ pub(super) fn note(status: &mut EnsembleStatus, underway: Option<Underway>) {
     status.strip = Strip::of(status.members.iter(), status.weights.as_ref());
 }
 
-/// What is done to it on purpose, where that is why its health asks for attention.
+/// Returns the maintenance that explains why the ensemble is unhealthy, if any.
 pub(super) fn of(
     status: &EnsembleStatus,
     observed: &ObservedEnsemble,
@@ -51,7 +53,7 @@ pub(super) fn of(
         let done = by(operation.action);
         return (operation.state == OperationState::Running && (in_turn || done.is_of_all())).then_some(done);
     }
-    // Who has served has a committed configuration.
+    // An ensemble that has served has a committed configuration, so it isn't being created.
     let was_killed = status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
     if !was_killed && told.config.is_none() && observed.created_at.is_some_and(|at| lately(at, COMES_UP_MS)) {
         return Some(Underway::Creating);
@@ -73,7 +75,7 @@ const fn by(action: ActionKind) -> Underway {
     }
 }
 
-/// What no plan brings about, and no waiting ends.
+/// Returns whether a finding is one that no plan causes and that waiting won't resolve.
 fn has_gone_wrong(finding: &Finding) -> bool {
     match finding {
         Finding::MemberDown { cause, .. } => match cause {

@@ -1,4 +1,4 @@
-//! What the loss of members would cost, counted as ZooKeeper counts its quorum.
+//! Simulates the loss of nodes, zones or pods, using ZooKeeper's quorum rules.
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
@@ -7,10 +7,10 @@ use menagerie_model::{
     fleet::what_if::{Affected, Domain, Loss, WhatIfPage, WhatIfQuery},
 };
 
-/// What is known of nodes, by cluster and name: the zone, and whether it is cordoned.
+/// Each node's zone and whether it is cordoned, by cluster and node name.
 pub type Nodes = BTreeMap<String, BTreeMap<String, (Option<String>, bool)>>;
 
-/// The answer, within these ensembles.
+/// Computes the impact on these ensembles of losing everything that `query` selects.
 pub fn answer(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes, query: &WhatIfQuery) -> WhatIfPage {
     let typed = |text| str::split(text, [',', '，', ';', ' ', '\t', '\n', '\r']).filter(|name: &&str| !name.is_empty());
     let chosen = [&query.nodes, &query.zones, &query.pods].map(String::as_str).map(typed);
@@ -30,7 +30,6 @@ pub fn answer(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes, query: &WhatIfQue
     WhatIfPage { affected: chosen.iter().any(|names| !names.is_empty()).then_some(affected), unmatched, domains: domains(statuses, nodes) }
 }
 
-/// A member's node and zone.
 fn place<'a>(status: &EnsembleStatus, member: &'a Member, nodes: &'a Nodes) -> [Option<&'a str>; 2] {
     let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
     [node, node.and_then(|node| nodes.get(&status.name.cluster)?.get(node)?.0.as_deref())]
@@ -54,7 +53,7 @@ fn without(status: &EnsembleStatus, lost: &[&Member]) -> Affected {
     Affected { ensemble: status.name.clone(), loss, pods: lost.iter().map(|member| member.pod.clone()).collect(), after }
 }
 
-/// Every node and zone with members, and what it costs alone.
+/// Lists every node and zone that has members, with the impact of losing only that one.
 fn domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Domain> {
     let mut losses: BTreeMap<(&str, bool, &str), Vec<Loss>> = BTreeMap::new();
     for status in statuses {
@@ -86,7 +85,7 @@ mod tests {
     use super::*;
     use crate::ensembles::{Example, ensemble};
 
-    /// Members 1 and 2 on the nodes of zone east, the others on one in the west.
+    /// Runs a simulation with members 1 and 2 on separate nodes in zone east, and the others on one node in zone west.
     fn asked(example: Example, place: Place, [nodes, zones, pods]: [&str; 3]) -> WhatIfPage {
         let mut status = example.status();
         for member in &mut status.members {

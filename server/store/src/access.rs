@@ -1,4 +1,5 @@
-//! Accounts, their bindings and tokens: the whole book for memory, pages of it for people, and changes, each one transaction with its audit row.
+//! Accounts, role bindings and tokens: loading the access cache, paged lists, and changes. Each change is one transaction with its audit
+//! rows.
 
 mod book;
 mod change;
@@ -16,64 +17,95 @@ use sqlx::types::Uuid;
 
 use super::{Error, Result, Store};
 
-/// A change of who may do what.
+/// A change to accounts or permissions.
 #[derive(Clone, Debug)]
 pub enum AccessChange {
-    /// An account, with its first binding if it gets one. A person has a password's hash, a program has none.
-    AddAccount { id: Uuid, name: String, kind: AccountKind, password_hash: Option<String>, binding: Option<Binding> },
-    /// Another password. Every session of the account ends.
-    SetPassword { account: Uuid, password_hash: String },
-    /// The account can do nothing any more, and its sessions end.
-    Disable { account: Uuid },
-    /// It can do again what it could.
-    Enable { account: Uuid },
-    /// A role on a part of the fleet.
-    Bind { id: Uuid, account: Uuid, binding: Binding },
-    /// Takes a binding away.
-    Unbind { id: Uuid },
+    /// Creates an account, optionally with its first binding. A user has a password hash, and a service account has none.
+    AddAccount {
+        id: Uuid,
+        name: String,
+        kind: AccountKind,
+        password_hash: Option<String>,
+        binding: Option<Binding>,
+    },
+    /// Sets a new password and ends all of the account's sessions.
+    SetPassword {
+        account: Uuid,
+        password_hash: String,
+    },
+    /// Disables an account and ends its sessions.
+    Disable {
+        account: Uuid,
+    },
+    /// Re-enables an account with its previous permissions.
+    Enable {
+        account: Uuid,
+    },
+    /// Grants a role within a scope.
+    Bind {
+        id: Uuid,
+        account: Uuid,
+        binding: Binding,
+    },
+    /// Removes a binding.
+    Unbind {
+        id: Uuid,
+    },
     /// Ends one web session of an account.
-    EndSession { account: Uuid, key: [u8; 32] },
-    /// A token.
+    EndSession {
+        account: Uuid,
+        key: [u8; 32],
+    },
     CreateToken(NewToken),
-    /// Ends a token now.
-    RevokeToken { id: Uuid },
-    /// A role for the members of a group of the company's sign-in, not in force yet.
-    AddRule { id: Uuid, group: String, binding: Binding },
-    /// Puts such a rule into force, or out of it.
-    EnforceRule { id: Uuid, in_force: bool },
-    /// Takes such a rule away.
-    RemoveRule { id: Uuid },
+    /// Revokes a token immediately.
+    RevokeToken {
+        id: Uuid,
+    },
+    /// Adds a rule that grants a role to the members of an OIDC group. The rule starts disabled.
+    AddRule {
+        id: Uuid,
+        group: String,
+        binding: Binding,
+    },
+    /// Enables or disables a group rule.
+    EnforceRule {
+        id: Uuid,
+        in_force: bool,
+    },
+    /// Removes a group rule.
+    RemoveRule {
+        id: Uuid,
+    },
 }
 
-/// A token to be kept.
+/// A token to store.
 #[derive(Clone, Debug)]
 pub struct NewToken {
-    /// Its id.
     pub id: Uuid,
-    /// Whose it is.
+    /// The account that owns the token.
     pub account: Uuid,
-    /// What it is for: 1 to 100 characters; one live token of an account has the name.
+    /// The token's purpose, in 1 to 100 characters. Unique among the account's active tokens.
     pub name: String,
     /// SHA-256 of the secret.
     pub secret_hash: [u8; 32],
     /// The first characters of the secret.
     pub hint: String,
-    /// What it gives at most.
+    /// The upper bound of the token's permissions.
     pub limit: Binding,
-    /// When it ends, at most 366 days on.
+    /// The expiry time, at most 366 days ahead.
     pub expires_at: Timestamp,
 }
 
-/// What became of a change.
+/// The outcome of an [`AccessChange`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Changed {
-    /// Done, and recorded.
+    /// The change was applied and audited.
     Done,
     /// There is no such account, binding, session or token.
     Missing,
-    /// It is so already, or the name is taken.
+    /// The entry already exists, or the name is taken.
     Taken,
-    /// Nobody would be left who may do everything.
+    /// The change would remove the last global administrator.
     LastAdmin,
 }
 
@@ -85,7 +117,7 @@ impl Store {
     }
 }
 
-/// A binding from its columns: role, cluster, namespace, ensemble, path.
+/// Parses a binding from its columns. `scope_columns` are the cluster, namespace and ensemble.
 fn binding(role: String, within: [Option<String>; 3], path: Option<String>) -> Result<Binding> {
     let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
     let [cluster, namespace, ensemble] = within;
@@ -94,7 +126,7 @@ fn binding(role: String, within: [Option<String>; 3], path: Option<String>) -> R
     Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: ensembles.below(path) })
 }
 
-/// Names the table that a row of the view `account_role` comes from.
+/// Returns the table that a row of the `account_role` view comes from.
 fn role_table(group_name: Option<&str>) -> &'static str {
     if group_name.is_some() { "group_rule" } else { "access_binding" }
 }

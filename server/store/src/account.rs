@@ -1,25 +1,24 @@
-//! Accounts. Passwords arrive here as argon2id hashes and in no other form.
+//! Accounts. This module receives passwords only as argon2id hashes.
 
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
-/// An account of somebody who signs in, unless it is disabled.
+/// A user account that has a password.
 #[derive(Clone, Debug)]
 pub struct Account {
-    /// Its id.
     pub id: Uuid,
-    /// Its name as it was made; found in any case.
+    /// The name in its original case. Lookups are case-insensitive.
     pub name: String,
-    /// PHC string of argon2id.
+    /// The argon2id hash as a PHC string.
     pub password_hash: String,
-    /// Whether it is disabled: then it may not sign in, and its sessions have ended.
+    /// A disabled account can't sign in and has no sessions.
     pub is_disabled: bool,
 }
 
 impl Store {
-    /// The account of that name, in any case, if it signs in by a password.
+    /// Finds an account that has a password by its name, ignoring case.
     pub async fn find_account(&self, name: &str) -> Result<Option<Account>> {
         let row = sqlx::query!(
             r#"select id, name, password_hash as "password_hash!", disabled_at is not null as "is_disabled!"
@@ -30,20 +29,20 @@ impl Store {
         Ok(row.map(|row| Account { id: row.id, name: row.name, password_hash: row.password_hash, is_disabled: row.is_disabled }))
     }
 
-    /// The hash that an account's own password is compared with.
+    /// Returns the password hash of an enabled account.
     pub async fn password_hash(&self, id: Uuid) -> Result<Option<String>> {
         let hash = sqlx::query_scalar!("select password_hash from account where id = $1 and disabled_at is null", id);
         Ok(ask("read an account", hash.fetch_optional(&self.pool)).await?.flatten())
     }
 
-    /// Whether anybody signs in by a password. Nobody else counts: a program may have its token, and somebody may have come by the company's sign-in, before
-    /// there is an administrator.
+    /// Returns whether any account has a password. Service accounts and OIDC users don't count, because they may exist before the first
+    /// administrator.
     pub async fn has_accounts(&self) -> Result<bool> {
         let any = sqlx::query_scalar!(r#"select exists(select 1 from account where password_hash is not null) as "any!""#);
         ask("look for accounts", any.fetch_one(&self.pool)).await
     }
 
-    /// Makes the first administrator where nobody has an account, even when several replicas start at once. Answers whether it did.
+    /// Creates the first administrator if no account has a password, and returns whether it did. Safe when several replicas start at once.
     pub async fn ensure_first_admin(&self, name: &str, password_hash: &str, now: Timestamp) -> Result<bool> {
         ask("make the first administrator", async {
             let mut tx = self.begin().await?;
@@ -54,14 +53,15 @@ impl Store {
         .await
     }
 
-    /// Keeps a link by which the first administrator can be made.
+    /// Stores a setup link for creating the first administrator.
     pub async fn offer_first(&self, secret_hash: &[u8; 32], expires_at: Timestamp) -> Result<()> {
         let offered =
             sqlx::query!("insert into first_link (secret_hash, expires_at) values ($1, $2)", &secret_hash[..], expires_at.to_datetime());
         ask("offer a link for the first administrator", offered.execute(&self.pool)).await.map(drop)
     }
 
-    /// Makes the first administrator by such a link, and records it. Answers whether it did: the link may have ended, or somebody was faster.
+    /// Creates the first administrator from a setup link, with an audit entry. Returns false if the link is unknown or expired, or an
+    /// administrator already exists.
     pub async fn take_first(&self, secret_hash: &[u8; 32], password_hash: &str, intent: &AuditIntent) -> Result<bool> {
         ask("make the first administrator by a link", async {
             let (mut tx, now) = (self.begin().await?, intent.at);
@@ -80,14 +80,15 @@ impl Store {
         .await
     }
 
-    /// Notes that accounts made a request: once a minute and account, not at every request.
+    /// Updates the accounts' last-seen time. Called once a minute per account, not on every request.
     pub async fn note_seen(&self, ids: &[Uuid], now: Timestamp) -> Result<()> {
         let noted = sqlx::query!("update account set seen_at = greatest(seen_at, $2) where id = any($1)", ids, now.to_datetime());
         ask("note who was seen", noted.execute(&self.pool)).await.map(drop)
     }
 }
 
-/// An administrator of everything, where nobody has an account. They begin alone, so they may change data, too: no other role gives that by itself.
+/// Inserts a global administrator unless an account with a password exists. As the only user, they also get the editor role, because no
+/// other role allows changing data.
 async fn insert_first(tx: &mut PgConnection, name: &str, password_hash: &str, now: Timestamp) -> sqlx::Result<bool> {
     sqlx::query!("lock table account in share row exclusive mode").execute(&mut *tx).await?;
     let id = Uuid::now_v7();

@@ -1,4 +1,4 @@
-//! Alerts, and the messages that were sent of them.
+//! Alerts and their notification deliveries.
 
 mod change;
 
@@ -15,11 +15,11 @@ use serde_json::json;
 use super::{Result, Store, error::ask};
 
 const KEPT: i64 = 90 * DAY;
-/// Resolved alerts and deliveries that are listed.
+/// The maximum number of resolved alerts, or of deliveries, to list.
 const LISTED: i64 = 50;
 
 impl Store {
-    /// Adds alerts, or brings them up to date. What has ended stays so, whatever a replica that was cut off still believes.
+    /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was disconnected still considers it firing.
     pub async fn keep_alerts(&self, alerts: &[Alert]) -> Result<()> {
         let columns = |alert: &Alert| {
             (
@@ -45,7 +45,7 @@ impl Store {
         ask("keep alerts", rows.execute(&self.pool)).await.map(drop)
     }
 
-    /// Those that fire, or whose end somebody has yet to hear.
+    /// Lists the alerts that are firing, or whose resolution hasn't reached every receiver.
     pub async fn unsettled_alerts(&self) -> Result<Vec<Alert>> {
         let rows = sqlx::query!("select id, body, acknowledged_by from alert where not is_settled order by id");
         Ok(ask("read alerts", rows.fetch_all(&self.pool))
@@ -55,7 +55,7 @@ impl Store {
             .collect())
     }
 
-    /// The last that ended within those scopes or around them, newest first.
+    /// Lists the latest resolved alerts whose scope is within or contains one of `scopes`, newest first.
     pub async fn resolved_alerts(&self, scopes: &[Scope]) -> Result<Vec<Alert>> {
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
         let rows = sqlx::query!(
@@ -73,7 +73,7 @@ impl Store {
             .collect())
     }
 
-    /// Adds a try of a message.
+    /// Records a delivery attempt.
     pub async fn keep_delivery(&self, delivery: &Delivery) -> Result<()> {
         let row = sqlx::query!(
             "insert into alert_delivery as old (id, at, tries, body) values ($1, $2, $3, $4)
@@ -86,7 +86,7 @@ impl Store {
         ask("keep a delivery", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// The last messages, newest first.
+    /// Lists the latest deliveries, newest first.
     pub async fn deliveries(&self) -> Result<Vec<Delivery>> {
         let rows = sqlx::query!("select id, body, tries from alert_delivery order by at desc limit $1", LISTED);
         let rows = ask("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
@@ -95,7 +95,8 @@ impl Store {
             .collect())
     }
 
-    /// Deletes what ended long ago. That cannot be undone, so of two clocks the earlier one counts.
+    /// Deletes alerts, deliveries, mutes and status links that are past retention. Deletion is irreversible, so it uses the earlier of
+    /// `now` and the Postgres clock.
     pub async fn age_alerts(&self, now: Timestamp) -> Result<()> {
         let deleted = sqlx::query!(
             "with old as (select least($1::timestamptz, now()) - $2::bigint * interval '1 ms' as at),
@@ -109,7 +110,7 @@ impl Store {
         ask("delete old alerts", deleted.execute(&self.pool)).await.map(drop)
     }
 
-    /// Parses the body of a row. One that this version can't read is recorded and left out.
+    /// Parses the body of a row. A row that this version can't read is recorded and skipped.
     fn read_json<T: DeserializeOwned>(&self, table: &'static str, id: &str, body: &str) -> Option<T> {
         self.unreadable.check(table, id, serde_json::from_str(body)).ok()
     }

@@ -1,5 +1,5 @@
-//! How fast passwords may be tried, counted in Postgres so that all replicas count together. A try is taken before the password is looked at:
-//! a thousand tries at once count as a thousand.
+//! Rate limiting of sign-in attempts, counted in Postgres so that all replicas share the limit. An attempt is counted before the password
+//! is checked, so concurrent attempts all count.
 
 mod pace;
 
@@ -14,14 +14,14 @@ use super::{Result, Store, error::ask};
 /// Whether a password may be tried now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attempt {
-    /// It may; after a failure, so many tries are left before a wait.
+    /// The attempt may proceed. If it fails, `tries_left` more are allowed before throttling starts.
     Taken { tries_left: u8 },
-    /// Not before this wait is over. `first` on the first refusal of the wait, the one to audit.
+    /// The caller must wait. `is_first` marks the first refusal of this wait, which is the one to audit.
     Slowed { wait_s: u32, first: bool },
 }
 
 impl Store {
-    /// Takes a try for that name from that origin.
+    /// Counts a sign-in attempt against the name and the origin, unless either is throttled.
     pub async fn take_attempt(&self, name: &str, origin: &str, now: Timestamp) -> Result<Attempt> {
         ask("count a sign-in", async {
             let mut tx = self.begin().await?;
@@ -44,7 +44,7 @@ impl Store {
         .await
     }
 
-    /// Forgets the failures of a name after the right password, and gives the origin its try back.
+    /// Clears a name's failures after a successful sign-in, and refunds the origin's attempt.
     pub async fn clear_attempts(&self, name: &str, origin: &str) -> Result<()> {
         ask("forget failed sign-ins", async {
             let mut tx = self.begin().await?;
@@ -60,7 +60,7 @@ impl Store {
         .await
     }
 
-    /// Removes counts that no longer slow anything. Answers how many.
+    /// Deletes expired counts and returns how many there were.
     pub async fn sweep_attempts(&self, now: Timestamp) -> Result<u64> {
         let swept = sqlx::query!("delete from sign_in_attempt where last_at < $1", now.plus_ms(-FORGOTTEN_MS).to_datetime());
         Ok(ask("remove old sign-in counts", swept.execute(&self.pool)).await?.rows_affected())
@@ -71,7 +71,7 @@ fn key(text: &str) -> Vec<u8> {
     Sha256::digest(text.trim().to_lowercase().as_bytes()).to_vec()
 }
 
-/// The count under a key, locked until the transaction ends. Names come before origins, so two sign-ins cannot wait for each other.
+/// Reads a key's count and locks it until the transaction ends. Names are locked before origins, so two sign-ins can't deadlock.
 async fn count(tx: &mut PgConnection, kind: &str, key: &[u8], free: i32, now: Timestamp) -> sqlx::Result<Count> {
     sqlx::query!(
         "insert into sign_in_attempt (kind, key_hash, failures, last_at) values ($1, $2, 0, $3) on conflict do nothing",

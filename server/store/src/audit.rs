@@ -1,4 +1,4 @@
-//! The audit ledger. Rows are added, never changed; an action and its outcome are two rows, each chained to the row before.
+//! The append-only audit log. An action and its outcome are two rows, and each row is hash-chained to the previous one.
 
 mod chain;
 mod filter;
@@ -14,40 +14,37 @@ use menagerie_model::{
 };
 pub use verify::ChainState;
 
-/// The first field of a query that means nothing, if any.
+/// Returns the name of the first invalid field of a query, if any.
 pub fn audit_fault(query: &AuditQuery) -> Option<String> {
     filter::read(query).fault
 }
 
-/// What is known of an action before it is done.
+/// The audit entry that is written before an action runs.
 #[derive(Clone, Debug)]
 pub struct AuditIntent {
-    /// When.
     pub at: Timestamp,
-    /// Who, by name; what was typed where nobody was signed in.
+    /// The account's name, or the name that was entered if the caller wasn't signed in.
     pub actor: String,
-    /// What.
     pub action: AuditAction,
-    /// On which ensemble.
     pub ensemble: Option<EnsembleName>,
-    /// Why, in the person's words.
+    /// The reason that the user gave.
     pub reason: Option<String>,
     /// The client's address.
     pub origin: String,
-    /// The request, as in the log.
+    /// The request ID, as in the log.
     pub request_id: String,
-    /// The operation it is about. `begin_operation` sets it by itself.
+    /// The related operation. `begin_operation` sets it automatically.
     pub operation: Option<OperationId>,
-    /// State before, as JSON; never secrets.
+    /// The previous state as JSON. Must not contain secrets.
     pub before: Option<String>,
-    /// State wanted, as JSON; never secrets.
+    /// The requested state as JSON. Must not contain secrets.
     pub after: Option<String>,
-    /// The token that was used, as its name and hint; none for a person in a browser.
+    /// The name and hint of the token that was used. `None` for a browser session.
     pub token: Option<String>,
 }
 
 impl AuditIntent {
-    /// An action of the person who asks, about nothing in particular yet.
+    /// Creates an intent for the caller of a request, without a target.
     pub fn new(cx: &OpContext, action: AuditAction, at: Timestamp) -> Self {
         Self {
             at,
@@ -64,28 +61,27 @@ impl AuditIntent {
         }
     }
 
-    /// From this state to that one, as JSON.
+    /// Sets the previous and the requested state.
     #[must_use]
     pub fn changing(mut self, before: Option<serde_json::Value>, after: Option<serde_json::Value>) -> Self {
         (self.before, self.after) = (before.map(|json| json.to_string()), after.map(|json| json.to_string()));
         self
     }
 
-    /// On an ensemble.
     #[must_use]
     pub fn on(mut self, ensemble: &EnsembleName) -> Self {
         self.ensemble = Some(ensemble.clone());
         self
     }
 
-    /// For a reason; an empty one is none.
+    /// Sets the reason. A blank reason becomes `None`.
     #[must_use]
     pub fn because(mut self, reason: &str) -> Self {
         self.reason = Some(reason.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
         self
     }
 
-    /// About an operation that exists.
+    /// Links the intent to an existing operation.
     #[must_use]
     pub fn about(mut self, operation: &OperationId) -> Self {
         self.operation = Some(operation.clone());
@@ -93,31 +89,29 @@ impl AuditIntent {
     }
 }
 
-/// How an action ended.
+/// The outcome of an action.
 #[derive(Clone, Debug)]
 pub struct AuditOutcome {
-    /// When.
     pub at: Timestamp,
-    /// How; `Started` is no end and is recorded as `Failed`.
+    /// `Started` isn't a final result, and is recorded as `Failed`.
     pub result: AuditResult,
-    /// The kind of the refusal or failure: [`menagerie_model::error::AppError::key`] or a word of the same sort. `None` when done.
+    /// The kind of refusal or failure: [`menagerie_model::error::AppError::key`] or a similar key. `None` on success.
     pub refusal: Option<String>,
-    /// State reached, as JSON; never secrets.
+    /// The resulting state as JSON. Must not contain secrets.
     pub after: Option<String>,
 }
 
 impl AuditOutcome {
-    /// Done.
     pub fn done(at: Timestamp) -> Self {
         Self { at, result: AuditResult::Done, refusal: None, after: None }
     }
 
-    /// Refused by a rule or a guard.
+    /// Creates the outcome of an action that a rule or a guard refused.
     pub fn refused(at: Timestamp, kind: &str) -> Self {
         Self { at, result: AuditResult::Refused, refusal: Some(kind.to_owned()), after: None }
     }
 
-    /// Tried, and failed.
+    /// Creates the outcome of an action that was attempted and failed.
     pub fn failed(at: Timestamp, kind: &str) -> Self {
         Self { at, result: AuditResult::Failed, refusal: Some(kind.to_owned()), after: None }
     }

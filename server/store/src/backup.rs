@@ -1,4 +1,4 @@
-//! Which backups of ensembles there are. The files themselves are in the archive.
+//! Backup metadata. The files themselves are in the archive.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -8,24 +8,24 @@ use time::OffsetDateTime;
 
 use super::{Error, Result, Store, error::ask, storable};
 
-/// Longer than any one step of a backup or restore waits.
+/// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
 const SILENT_MS: i64 = 180_000;
 
-/// A backup that somebody makes: the ensemble, the span of time that it is for, and when it was begun.
+/// A replica's claim to back up an ensemble in one time slot.
 #[derive(Clone, Debug)]
 pub struct Claim {
-    /// Of which ensemble.
     pub name: EnsembleName,
-    /// Its UID.
+    /// The ensemble's UID.
     pub uid: String,
-    /// When its span of time begins, in milliseconds: there is one for each.
+    /// The start of the time slot. Each slot has one backup.
     pub span: i64,
-    /// When it was begun.
+    /// The time at which the backup started.
     pub at: Timestamp,
 }
 
 impl Store {
-    /// Begins a backup. Only one of several replicas may; one that failed, or whose maker has not been heard of since, is begun again.
+    /// Claims a backup and returns whether this replica got it. A failed or running backup is taken over if its last heartbeat is older
+    /// than `stale_before`.
     pub async fn begin_backup(&self, claim: &Claim, given_up: Timestamp) -> Result<bool> {
         let row = sqlx::query!(
             "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state, ensemble_uid)
@@ -45,7 +45,7 @@ impl Store {
         Ok(ask("begin a backup", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
-    /// Says how far it is. Answers whether it is still one's own.
+    /// Saves a backup's progress and state. Returns whether the claim is still held.
     pub async fn note_backup(&self, claim: &Claim, now: Timestamp, backup: &Backup) -> Result<bool> {
         let why = backup.state.why().map(|why| storable(why, 300));
         let row = sqlx::query!(
@@ -69,7 +69,7 @@ impl Store {
         Ok(ask("say how far a backup is", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
-    /// Those of an ensemble, newest first.
+    /// Lists an ensemble's backups, newest first.
     pub async fn backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         let rows = sqlx::query_as!(
             Row,
@@ -84,7 +84,7 @@ impl Store {
         rows.iter().map(|row| self.required("backup", row.backup())).collect()
     }
 
-    /// The newest of every ensemble in each state, complete and not, with the span that it is for. Older ones come first.
+    /// Returns the newest backup for each ensemble, state and completeness, with its time slot. Sorted oldest first.
     pub async fn newest_backups(&self) -> Result<Vec<(EnsembleName, i64, Backup)>> {
         let rows = sqlx::query_as!(
             Row,
@@ -125,7 +125,7 @@ impl Store {
         ask("store the check of a backup", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// Notes that the backup after this one was much smaller.
+    /// Records that the next backup was much smaller, which protects this one from retention.
     pub async fn mark_backup_before_drop(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let row = sqlx::query!(
             "update backup set precedes_drop = true where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
@@ -137,7 +137,7 @@ impl Store {
         ask("protect a backup from retention", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// Forgets one whose file is gone.
+    /// Removes the row of a backup whose file was deleted.
     pub async fn forget_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let row = sqlx::query!(
             "delete from backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
@@ -149,7 +149,7 @@ impl Store {
         ask("forget an old backup", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// Ends backups and restores of which nothing is heard any more.
+    /// Marks backups and restores as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
         let silent = sqlx::query!(
             "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1)

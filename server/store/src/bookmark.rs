@@ -1,4 +1,4 @@
-//! Znodes that a person comes back to.
+//! Users' znode bookmarks.
 
 use menagerie_model::{EnsembleName, znode::ZnodePath};
 use uuid::Uuid;
@@ -6,7 +6,7 @@ use uuid::Uuid;
 use super::{Result, Store, error::ask};
 
 impl Store {
-    /// Those of a person in an ensemble, by path.
+    /// Lists a user's bookmarks in an ensemble, sorted by path.
     pub async fn bookmarks(&self, account: Uuid, name: &EnsembleName) -> Result<Vec<ZnodePath>> {
         let rows = sqlx::query_scalar!(
             "select path from znode_bookmark where account = $1 and cluster = $2 and namespace = $3 and ensemble = $4 order by path",
@@ -23,7 +23,7 @@ impl Store {
         Ok(paths.iter().filter_map(read).collect())
     }
 
-    /// Adds one, unless it is there.
+    /// Adds a bookmark unless it exists.
     pub async fn add_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
         let row = sqlx::query!(
             "insert into znode_bookmark (account, cluster, namespace, ensemble, path) values ($1, $2, $3, $4, $5) on conflict do nothing",
@@ -36,7 +36,7 @@ impl Store {
         ask("add a bookmark", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// Removes one, if it is there.
+    /// Removes a bookmark if it exists.
     pub async fn remove_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
         let row = sqlx::query!(
             "delete from znode_bookmark where account = $1 and cluster = $2 and namespace = $3 and ensemble = $4 and path = $5",

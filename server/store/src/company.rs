@@ -1,4 +1,4 @@
-//! People as the company's sign-in knows them, and what renews and ends their web sessions there.
+//! OIDC identities, and the tokens that renew and end their sessions at the provider.
 
 use menagerie_model::{Timestamp, access::AccountKind, audit::AuditAction};
 use serde_json::{Value, json};
@@ -6,34 +6,30 @@ use sqlx::{PgConnection, types::Uuid};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
-/// Accounts of one name, each with a number after it.
+/// The highest number that is appended to make an account name unique.
 const SAME_NAME: u32 = 1_000;
-/// Sessions that one replica renews before it looks again.
+/// The number of sessions that a replica claims for renewal at once.
 const PIECE: i64 = 20;
 
-/// Somebody whom a provider knows.
+/// A user as reported by an OIDC provider.
 #[derive(Clone, Debug)]
 pub struct Identity {
     /// The provider.
     pub issuer: String,
-    /// The person's id there.
+    /// The user's ID at the provider.
     pub subject: String,
-    /// What they are called there.
+    /// The user's name at the provider.
     pub name: String,
-    /// Their groups there.
     pub groups: Vec<String>,
-    /// All that it claims of them.
+    /// All claims about the user.
     pub claims: Value,
 }
 
-/// Whose an identity is.
+/// The account that an identity is linked to.
 #[derive(Clone, Debug)]
 pub struct Known {
-    /// The account.
     pub account: Uuid,
-    /// Its name.
     pub name: String,
-    /// Whether it may not sign in.
     pub is_disabled: bool,
 }
 
@@ -42,16 +38,16 @@ pub struct Known {
 pub struct CompanySession {
     /// The web session's key.
     pub key: [u8; 32],
-    /// What renews and ends it, encrypted.
+    /// The tokens that renew and end the session.
     pub sealed: String,
-    /// Whose it is, as the provider says.
+    /// The user's ID at the provider.
     pub subject: String,
-    /// When the provider last vouched for them.
+    /// When the provider last confirmed the user.
     pub seen_at: Timestamp,
 }
 
 impl Store {
-    /// Lets somebody in, with an account of their own from the first time on, and records both. A disabled account stays outside, and nothing changes.
+    /// Signs a user in, creating their account the first time, and audits both. For a disabled account, nothing is written.
     pub async fn enter_by_company(&self, who: &Identity, intent: &AuditIntent) -> Result<Known> {
         ask("let somebody in by the company's sign-in", async {
             let mut tx = self.begin().await?;
@@ -69,7 +65,7 @@ impl Store {
         .await
     }
 
-    /// Keeps what renews and ends a web session at the provider.
+    /// Stores the tokens that renew and end a web session at the provider.
     pub async fn keep_company_session(&self, key: &[u8; 32], who: &Identity, sealed: &str, renew_at: Option<Timestamp>) -> Result<()> {
         let kept = sqlx::query!(
             "insert into company_session (id_hash, issuer, subject, sealed, renew_at) values ($1, $2, $3, $4, $5)",
@@ -82,13 +78,13 @@ impl Store {
         ask("keep a session of the company's sign-in", kept.execute(&self.pool)).await.map(drop)
     }
 
-    /// What ends a web session at the provider, where it came from one.
+    /// Returns the encrypted tokens of a web session, if it was created through OIDC.
     pub async fn company_session(&self, key: &[u8; 32]) -> Result<Option<String>> {
         let sealed = sqlx::query_scalar!("select sealed from company_session where id_hash = $1", &key[..]);
         ask("read a session of the company's sign-in", sealed.fetch_optional(&self.pool)).await
     }
 
-    /// Sessions of that provider that have to be renewed now. Nobody else gets them before `again`.
+    /// Claims a provider's sessions that are due for renewal. They can't be claimed again before `retry_at`.
     pub async fn take_company_sessions(&self, issuer: &str, now: Timestamp, again: Timestamp) -> Result<Vec<CompanySession>> {
         let taken = sqlx::query!(
             "update company_session s set renew_at = $3 from identity i where (i.issuer, i.subject) = (s.issuer, s.subject) and s.id_hash in (
@@ -111,7 +107,7 @@ impl Store {
         Ok(read.collect())
     }
 
-    /// Ends a person's roles from groups, unless another of their sessions will still be renewed.
+    /// Expires a user's group roles, unless another of their sessions will still be renewed.
     pub async fn lapse_refused_identity(&self, issuer: &str, subject: &str) -> Result<()> {
         let lapsed = sqlx::query!(
             "update identity set lapsed_at = seen_at where issuer = $1 and subject = $2
@@ -122,7 +118,7 @@ impl Store {
         ask("end roles from groups", lapsed.execute(&self.pool)).await.map(drop)
     }
 
-    /// Ends the roles from groups of everybody for whom the provider hasn't vouched since then.
+    /// Expires the group roles of all users whom the provider last confirmed before `since`.
     pub async fn lapse_unseen_identities(&self, since: Timestamp) -> Result<()> {
         let lapsed = sqlx::query!(
             "update identity set lapsed_at = seen_at where seen_at < $1 and lapsed_at is distinct from seen_at",
@@ -131,13 +127,13 @@ impl Store {
         ask("end old roles from groups", lapsed.execute(&self.pool)).await.map(drop)
     }
 
-    /// Keeps a rotated refresh token of a renewal that failed afterwards.
+    /// Stores the rotated refresh token of a renewal that failed afterwards.
     pub async fn replace_company_tokens(&self, key: &[u8; 32], sealed: &str) -> Result<()> {
         let kept = sqlx::query!("update company_session set sealed = $2 where id_hash = $1", &key[..], sealed);
         ask("keep a rotated refresh token", kept.execute(&self.pool)).await.map(drop)
     }
 
-    /// Keeps what a renewal told.
+    /// Stores the identity and tokens from a successful renewal.
     pub async fn renewed_company_session(
         &self,
         key: &[u8; 32],
@@ -174,10 +170,11 @@ async fn find(tx: &mut PgConnection, who: &Identity) -> sqlx::Result<Option<Know
     .await
 }
 
-/// An account for somebody who was never here. Its name is theirs alone: whoever has the same one already is somebody else.
+/// Creates an account for a new identity. An existing account with the same name belongs to a different user, so the new name gets a
+/// number.
 async fn add(tx: &mut PgConnection, who: &Identity, intent: &AuditIntent) -> sqlx::Result<Known> {
     sqlx::query!("lock table account in share row exclusive mode").execute(&mut *tx).await?;
-    // They may have come twice at once.
+    // A concurrent sign-in may have created the account.
     if let Some(known) = find(tx, who).await? {
         return Ok(known);
     }

@@ -1,4 +1,4 @@
-//! Who belongs to each ensemble, as its members said last.
+//! The committed configuration that each ensemble's members last reported.
 
 use menagerie_core::observed::{Committed, Remembered};
 use menagerie_model::{EnsembleName, Timestamp};
@@ -6,11 +6,11 @@ use sqlx::types::Json;
 
 use super::{Result, Store, error::ask};
 
-/// An ensemble of which nobody has heard for so long is forgotten. Those that are there are read again at each start and each election.
+/// How long a configuration is retained without being read again. Those of existing ensembles are read at every start and election.
 const KEPT_MS: i64 = 400 * 86_400_000;
 
 impl Store {
-    /// Keeps what was read; it costs a write only where it differs.
+    /// Stores a configuration. Writes only if it has changed, or the stored one is more than a day old.
     pub async fn keep_configuration(&self, name: &EnsembleName, uid: &str, config: &Committed) -> Result<()> {
         let kept = sqlx::query!(
             "insert into ensemble_configuration as known (cluster, namespace, ensemble, uid, configuration, read_at)
@@ -30,7 +30,7 @@ impl Store {
         Ok(())
     }
 
-    /// All of them. One that this release does not understand is left out: members tell it again.
+    /// Lists all configurations. Skips those that this release can't read, because the members will report them again.
     pub async fn configurations(&self) -> Result<Vec<Remembered>> {
         let rows = sqlx::query!("select cluster, namespace, ensemble, uid, configuration, read_at from ensemble_configuration");
         let rows = ask("read who belongs to each ensemble", rows.fetch_all(&self.pool)).await?;
@@ -43,7 +43,7 @@ impl Store {
         Ok(remembered.collect())
     }
 
-    /// Forgets what is too old.
+    /// Deletes configurations that are past retention.
     pub async fn sweep_configurations(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from ensemble_configuration where read_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
         ask("forget who belonged to old ensembles", old.execute(&self.pool)).await?;

@@ -1,4 +1,4 @@
-//! Credentials for ensembles. What is secret in them is encrypted with a key that is not in the database.
+//! Credentials for ensembles. Their secrets are encrypted with a key that is not in the database.
 
 use menagerie_model::{
     Timestamp,
@@ -8,16 +8,16 @@ use sqlx::types::Uuid;
 
 use super::{AuditIntent, Error, Result, Store, audit::append_done, error::ask, storable};
 
-/// A credential as it is kept.
+/// A stored credential.
 #[derive(Clone, Debug)]
 pub struct Sealed {
-    /// What may be told of it.
+    /// The fields that aren't secret.
     pub credential: Credential,
-    /// The password, encrypted; none for one that is kept elsewhere.
+    /// The encrypted password, or `None` if it is stored elsewhere.
     pub password: Option<String>,
     /// `cluster/namespace/name/UID` of the ensembles that an administrator confirmed it for.
     pub confirmed_uids: Vec<String>,
-    /// If an earlier release stored it: ensembles created before this time count as confirmed.
+    /// Ensembles created before this time count as confirmed. Set only on rows that an earlier release stored.
     pub confirmed_before: Option<Timestamp>,
 }
 
@@ -51,7 +51,7 @@ impl Store {
         Ok(read.filter_map(|row| self.required("zookeeper_credential", row).ok()).collect())
     }
 
-    /// Keeps a credential and records it, or neither. The one of the same name there is replaced, with its password.
+    /// Stores and audits a credential atomically. Replaces one with the same name and scope, including its password.
     pub async fn add_credential(&self, id: Uuid, new: &Sealed, intent: &AuditIntent) -> Result<()> {
         let [cluster, namespace, ensemble] = new.credential.scope.parts();
         ask("keep a credential", async {
@@ -81,7 +81,7 @@ impl Store {
         .await
     }
 
-    /// Confirms a credential for one more ensemble, and records it.
+    /// Confirms a credential for one more ensemble, with an audit entry.
     pub async fn confirm_credential(&self, id: Uuid, uid: &str, intent: &AuditIntent) -> Result<()> {
         ask("confirm a credential", async {
             let mut tx = self.begin().await?;
@@ -97,7 +97,7 @@ impl Store {
         .await
     }
 
-    /// Forgets a credential and records it. Answers whether there was one.
+    /// Removes a credential, with an audit entry. Returns whether it existed.
     pub async fn remove_credential(&self, id: Uuid, intent: &AuditIntent) -> Result<bool> {
         ask("forget a credential", async {
             let mut tx = self.begin().await?;

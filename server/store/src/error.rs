@@ -1,34 +1,33 @@
-//! What can go wrong when Postgres is asked. The sentence says what was attempted; the cause stays in the log.
+//! Errors of the store. The message says what was attempted, and the cause goes only to the log.
 
 use std::{future::Future, time::Duration};
 
 use menagerie_model::error::AppError;
 
-/// What the store answers.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
-/// Longest time for one question: a Postgres that took the connection and then hangs counts as away.
+/// The time limit for one query. If Postgres accepts the connection and then hangs, it counts as unavailable.
 const LIMIT: Duration = Duration::from_secs(5);
 
-/// A question to Postgres that was not answered.
+/// A failed database operation.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// Postgres does not answer, or does not take work now.
+    /// Postgres is unreachable, or isn't accepting work.
     #[error("could not {what}")]
     Away { what: &'static str, source: sqlx::Error },
-    /// No connection, and why.
+    /// A connection attempt failed.
     #[error("could not connect to Postgres at {place}")]
     Unreached { place: String, source: sqlx::Error },
-    /// A pooler that lends a connection for one transaction only.
+    /// The connection goes through a pooler in transaction mode.
     #[error("a pooler in transaction mode stands before Postgres at {place}, and Menagerie needs `pool_mode = session`")]
     Lent { place: String, source: sqlx::Error },
-    /// It answered, and refused.
+    /// Postgres responded, but the query failed.
     #[error("could not {what}")]
     Failed { what: &'static str, source: sqlx::Error },
-    /// A stored value means nothing to this version.
+    /// This version can't parse a stored value.
     #[error("could not read `{value}` as {what}")]
     Unreadable { what: &'static str, value: String },
-    /// The schema could not be brought up to date.
+    /// A migration failed.
     #[error("could not bring the schema up to date")]
     Migrate(#[source] sqlx::migrate::MigrateError),
 }
@@ -39,18 +38,18 @@ impl Error {
     }
 
     pub(super) fn unreached(place: String, source: sqlx::Error) -> Self {
-        // A prepared statement that is there already, or not any more.
+        // The codes for a duplicate and for a missing prepared statement.
         let is_lent =
             source.as_database_error().and_then(|refused| refused.code()).is_some_and(|code| ["42P05", "26000"].contains(&&*code));
         if is_lent { Error::Lent { place, source } } else { Error::Unreached { place, source } }
     }
 
-    /// Postgres was not asked, because it did not answer a moment ago; or it took too long.
+    /// Creates the error for a query that timed out, or that was skipped because Postgres was just unavailable.
     pub fn away(what: &'static str) -> Self {
         Error::Away { what, source: sqlx::Error::PoolTimedOut }
     }
 
-    /// Whether Postgres did not answer, so that trying again later makes sense.
+    /// Returns whether Postgres was unavailable, so that a later retry may succeed.
     pub fn is_away(&self) -> bool {
         match self {
             Error::Away { .. } | Error::Unreached { .. } | Error::Lent { .. } => true,
@@ -60,7 +59,8 @@ impl Error {
     }
 }
 
-/// Classes 08 (connection), 53 (no resources), 57P (shutdown, starting up) and 25006 (a standby that only reads) of Postgres' error codes.
+/// Matches transport and pool errors, and the SQLSTATEs 08 (connection), 53 (insufficient resources), 57P (shutting down or starting up)
+/// and 25006 (read-only standby).
 fn is_away(error: &sqlx::Error) -> bool {
     match error {
         sqlx::Error::Database(refused) => {
@@ -76,7 +76,7 @@ fn is_away(error: &sqlx::Error) -> bool {
     }
 }
 
-/// Waits for an answer, no longer than the limit; `what` completes "could not …".
+/// Runs a query with a timeout. `what` completes the error message "could not …".
 pub(super) async fn ask<T>(what: &'static str, question: impl Future<Output = sqlx::Result<T>>) -> Result<T> {
     match tokio::time::timeout(LIMIT, question).await {
         Ok(answer) => answer.map_err(|source| Error::failed(what, source)),

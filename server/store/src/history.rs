@@ -1,4 +1,4 @@
-//! The past of ensembles, and who records it. The present is never read from here.
+//! The history of ensembles, and the leases for recording it. The current state is never read from here.
 
 mod packed;
 mod series;
@@ -13,7 +13,8 @@ pub use self::{
 use super::{Result, Store, error::ask};
 
 impl Store {
-    /// Takes or renews the right to record clusters, or to do whatever else has such a name, and answers those that the holder has now. Leases count by Postgres' clock.
+    /// Acquires or renews the leases for recording these clusters, and returns those that `holder` now has. Other jobs can take a lease
+    /// under their own name. Expiry uses the Postgres clock.
     pub async fn lease_history(&self, holder: Uuid, clusters: &[String]) -> Result<Vec<String>> {
         let held = sqlx::query_scalar!(
             "insert into history_lease as old select distinct name, $1::uuid, now() + interval '30 seconds' from unnest($2::text[]) as name order by name
@@ -25,7 +26,7 @@ impl Store {
         ask("lease the history", held.fetch_all(&self.pool)).await
     }
 
-    /// Lets another replica go on at once.
+    /// Releases the holder's leases, so that another replica can take over immediately.
     pub async fn release_history(&self, holder: Uuid) -> Result<()> {
         ask("release the history", sqlx::query!("delete from history_lease where holder = $1", holder).execute(&self.pool)).await.map(drop)
     }

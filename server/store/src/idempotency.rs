@@ -1,47 +1,44 @@
-//! Answers kept under the caller's own key, so that a retried request is carried out once.
+//! Responses stored under the caller's idempotency key, so that a retried request runs only once.
 
 use menagerie_model::{OperationId, Timestamp};
 use sqlx::types::Uuid;
 
 use super::{Result, Store, error::ask, storable};
 
-/// How long a key belongs to its request.
+/// How long a key stays bound to its request.
 const KEPT_MS: i64 = 86_400_000;
-/// A request that has not been answered for so long was cut off with its panel; the next one may try.
+/// The time after which a request without a response is assumed to have died with its replica, so that a retry may run.
 const LOST_MS: i64 = 60_000;
-/// Whoever has begun an operation answers within this time, or has ended before.
+/// The time within which a request that has started an operation responds, unless it has died.
 const ANSWERS_MS: i64 = 2_000;
 
-/// What stands under a key.
+/// The state of an idempotency key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kept {
-    /// Nothing stood there: this request is to be carried out.
+    /// The key was free, so this request should run.
     Mine,
-    /// The same request is being carried out.
+    /// The same request is still running.
     UnderWay,
-    /// The same request has begun this operation, and its answer was never kept.
+    /// The same request started this operation, but its response was never stored.
     Begun(OperationId),
-    /// The same request was answered.
+    /// The same request has completed with this response.
     Answered(KeptAnswer),
-    /// Another request.
+    /// The key belongs to a different request.
     Other,
 }
 
-/// An answer.
+/// An HTTP response to replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeptAnswer {
-    /// HTTP status.
     pub status: u16,
-    /// Content-Type.
     pub content_type: Option<String>,
-    /// Location.
+    /// The `Location` header.
     pub location: Option<String>,
-    /// The body.
     pub body: String,
 }
 
 impl Store {
-    /// Takes a key for a request, or says what stands under it.
+    /// Acquires a key for a request, or returns its state if it is in use.
     pub async fn take_key(&self, account: Uuid, key: &str, hash: &[u8; 32], request_id: &str, now: Timestamp) -> Result<Kept> {
         let key = storable(key, 200);
         let taken = sqlx::query!(
@@ -85,7 +82,7 @@ impl Store {
         })
     }
 
-    /// Keeps the answer of a request.
+    /// Stores a request's response under its key.
     pub async fn keep_answer(&self, account: Uuid, key: &str, answer: &KeptAnswer) -> Result<()> {
         let kept = sqlx::query!(
             "update idempotency_key set status = $3, content_type = $4, location = $5, body = $6 where account = $1 and key = $2",
@@ -99,7 +96,7 @@ impl Store {
         ask("keep an answer", kept.execute(&self.pool)).await.map(drop)
     }
 
-    /// Gives a key back: the request may be tried again, unless it has begun an operation.
+    /// Releases a key so that the request can be retried, unless it has started an operation.
     pub async fn give_key_back(&self, account: Uuid, key: &str) -> Result<()> {
         let given = sqlx::query!(
             "delete from idempotency_key as kept where account = $1 and key = $2
@@ -110,7 +107,7 @@ impl Store {
         ask("give an idempotency key back", given.execute(&self.pool)).await.map(drop)
     }
 
-    /// Removes keys that are no longer kept.
+    /// Deletes expired keys.
     pub async fn sweep_keys(&self, now: Timestamp) -> Result<()> {
         let swept = sqlx::query!("delete from idempotency_key where taken_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
         ask("remove old idempotency keys", swept.execute(&self.pool)).await.map(drop)

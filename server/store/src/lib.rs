@@ -1,5 +1,7 @@
-//! All SQL: private row structs, checked queries. Never names `cluster`, `zk` or `live`, and decides nothing about people: rules that a
-//! constraint can hold stand in `migrations/`.
+//! The Postgres storage layer. It contains all of Menagerie's SQL, as compile-time checked queries with private row structs.
+//!
+//! Every query is a method of [`Store`] and fails with [`Error`]. This crate must not depend on the Kubernetes, ZooKeeper or state crates,
+//! and makes no authorisation decisions. Rules that a constraint can enforce belong in `migrations/`.
 
 mod access;
 mod account;
@@ -56,19 +58,20 @@ pub use znode_change::{Incarnation, Undo};
 // Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
 
-/// How long a request may wait for a connection: without Postgres, pages must not wait longer than this for what they can do without.
+/// How long a request may wait for a connection. While Postgres is down, this bounds the time that a page waits for optional data.
 const ACQUIRE: Duration = Duration::from_secs(2);
 
-/// Postgres. Cloning is cheap.
+/// A handle to the Postgres connection pool. Cloning is cheap.
 #[derive(Clone, Debug)]
 pub struct Store {
     pool: PgPool,
-    /// The rows that were left out of results, or that failed a request.
+    /// The unreadable rows that were skipped or that failed a request.
     pub unreadable: UnreadableRows,
 }
 
 impl Store {
-    /// A store that connects when it is first asked, so that the panel starts and reads without Postgres. Fails only on a URL that is none.
+    /// Creates a store that connects on first use, so that Menagerie can start and serve reads without Postgres. Fails only if the URL is
+    /// invalid.
     pub fn connect_lazy(url: &SecretString) -> Result<Self> {
         let options = PgConnectOptions::from_str(url.expose_secret())
             .map_err(|source| Error::failed("read the database URL", source))?
@@ -78,18 +81,18 @@ impl Store {
         Ok(Self { pool, unreadable: UnreadableRows::default() })
     }
 
-    /// Asks Postgres whether it answers.
+    /// Checks that Postgres responds.
     pub async fn ping(&self) -> Result<()> {
         ask("ask Postgres whether it answers", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
         Ok(())
     }
 
-    /// Collects rows of which none may be left out. One that can't be read fails the request, and is recorded by its value.
+    /// Collects rows that must not be skipped. An unreadable row is recorded by its value and fails the request.
     fn all_or_error<T>(&self, table: &'static str, rows: impl Iterator<Item = Result<T>>) -> Result<Vec<T>> {
         rows.map(|row| self.required(table, row)).collect()
     }
 
-    /// The same for one row.
+    /// Passes a row through, and records it if it is unreadable.
     fn required<T>(&self, table: &'static str, row: Result<T>) -> Result<T> {
         if let Err(error @ Error::Unreadable { value, .. }) = &row {
             self.unreadable.record(table, format_args!("with the value {value:?}"), error);
@@ -97,13 +100,13 @@ impl Store {
         row
     }
 
-    /// Gives all connections back.
+    /// Closes all connections.
     pub async fn close(&self) {
         self.pool.close().await;
     }
 }
 
-/// A text as Postgres can keep it: without NUL, and of at most `limit` characters. People type into these.
+/// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.
 fn storable(text: &str, limit: usize) -> String {
     text.chars().take(limit).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
 }

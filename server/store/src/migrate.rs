@@ -1,4 +1,4 @@
-//! Brings the schema up to date with the migrations embedded in the binary. Never goes back.
+//! Checks the connection and applies the migrations embedded in the binary. Never downgrades the schema.
 
 use std::time::Duration;
 
@@ -9,12 +9,13 @@ use super::{ACQUIRE, Error, Result, Store, error::ask};
 static MIGRATIONS: Migrator = sqlx::migrate!("../../migrations");
 
 impl Store {
-    /// Connects once, and says to whom. The pool only knows that it has waited for nothing; this knows why.
+    /// Connects outside the pool and returns a description of the server. On failure this reports the cause, whereas the pool reports only
+    /// a timeout.
     pub async fn reach(&self) -> Result<String> {
         self.reach_within(ACQUIRE).await
     }
 
-    /// The same for whoever has more patience than a request.
+    /// Checks the connection with a custom timeout, for callers that can wait longer than a request.
     pub async fn reach_within(&self, patience: Duration) -> Result<String> {
         let options = self.pool.connect_options();
         let place = match options.get_socket() {
@@ -30,7 +31,7 @@ impl Store {
             let found = found.fetch_one(&mut connection).await?;
             let tls = if found.has_tls { "by TLS" } else { "without TLS" };
             let said = format!("PostgreSQL {} at {place}, as {}, {tls}", found.version, found.role);
-            // Whoever lends one connection to many gives this one what the first has prepared.
+            // A transaction pooler reuses the server connection, so the second client collides with the first one's prepared statement.
             let mut another = PgConnection::connect_with(&options).await?;
             sqlx::query!("select 1 as one").fetch_one(&mut another).await?;
             tokio::try_join!(connection.close(), another.close())?;
@@ -43,18 +44,19 @@ impl Store {
         answer.map_err(|source| Error::unreached(place.clone(), source))
     }
 
-    /// The newest migration of this program.
+    /// Returns the version of the latest embedded migration.
     pub fn newest_known() -> i64 {
         MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default()
     }
 
-    /// Applies what is missing. May be called again and by several replicas at once: Postgres' advisory lock lets one work at a time. A schema
-    /// that is up to date is left alone, so a role that may not change it can serve on it; so is that of a later version.
+    /// Applies pending migrations. Idempotent, and safe on several replicas at once, because an advisory lock serialises them.
+    ///
+    /// A schema that is current or newer isn't touched, so Menagerie can run under a role that lacks permission to change it.
     pub async fn migrate(&self) -> Result<()> {
         if self.newest_applied().await?.is_some_and(|applied| applied >= Self::newest_known()) {
             return Ok(());
         }
-        // A connection of its own: a migration may take longer than a page may wait.
+        // Use a separate connection without timeouts, because a migration may take longer than a request is allowed to.
         let options = (*self.pool.connect_options()).clone().options([("statement_timeout", "0"), ("lock_timeout", "0")]);
         let alone = PgPoolOptions::new().max_connections(1).acquire_timeout(ACQUIRE).connect_lazy_with(options);
         let applied = MIGRATIONS.run(&alone).await.map_err(Error::Migrate);
@@ -62,7 +64,8 @@ impl Store {
         applied
     }
 
-    /// The newest applied version. The table is sqlx' own, and not there before the first migration: hence no checked query.
+    /// Returns the version of the latest applied migration. The query is unchecked because sqlx owns the table, which doesn't exist before
+    /// the first migration.
     pub async fn newest_applied(&self) -> Result<Option<i64>> {
         let is_there = ask(
             "look for the table of migrations",

@@ -1,24 +1,24 @@
-//! What people note: findings that they accept until a day, and views of the fleet.
+//! Findings that users have accepted until a date, and saved views of the fleet.
 
 use menagerie_model::{EnsembleName, Timestamp, fleet::findings::Acceptance};
 use sqlx::types::Uuid;
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
-/// A view as it is stored.
+/// A saved view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
     pub id: Uuid,
-    /// Whose it is.
+    /// The account that owns the view.
     pub account: Uuid,
     pub name: String,
-    /// The query of the fleet's address.
+    /// The query string of the fleet page's URL.
     pub query: String,
     pub is_shared: bool,
 }
 
 impl Store {
-    /// Accepts a finding and records it, or neither. One that was accepted before has the new reason and end.
+    /// Accepts a finding and audits it atomically. Accepting it again replaces the reason and expiry.
     pub async fn accept_finding(&self, accepted: &Acceptance, intent: &AuditIntent) -> Result<()> {
         let EnsembleName { cluster, namespace, name } = &accepted.ensemble;
         ask("accept a finding", async {
@@ -43,7 +43,7 @@ impl Store {
         .await
     }
 
-    /// Lets a finding count again and records it. Answers whether it was accepted.
+    /// Withdraws a finding's acceptance, with an audit entry. Returns whether it was accepted.
     pub async fn reopen_finding(&self, ensemble: &EnsembleName, kind: &str, intent: &AuditIntent) -> Result<bool> {
         ask("reopen a finding", async {
             let mut tx = self.begin().await?;
@@ -101,13 +101,13 @@ impl Store {
         Ok(ask("save a view", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
-    /// Removes a view; `owner` removes only their own.
+    /// Removes a view and returns whether it did. If `owner` is given, the view must belong to that account.
     pub async fn remove_view(&self, id: Uuid, owner: Option<Uuid>) -> Result<bool> {
         let row = sqlx::query!("delete from saved_view where id = $1 and ($2::uuid is null or account = $2)", id, owner);
         Ok(ask("remove a view", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
-    /// All views, by name.
+    /// Lists all views, sorted by name.
     pub async fn saved_views(&self) -> Result<Vec<View>> {
         let rows = sqlx::query_as!(View, "select id, account, name, query, is_shared from saved_view order by name, id");
         ask("read saved views", rows.fetch_all(&self.pool)).await

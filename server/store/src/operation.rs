@@ -1,5 +1,5 @@
-//! Operations: begun together with their audit row, leased by engines, ended together with their outcome. Which steps an operation has and
-//! whether they may be done is decided elsewhere.
+//! Operations. Each is created together with its audit intent, leased by an engine, and finished together with its audit outcome. Steps are
+//! planned and checked elsewhere.
 
 mod begin;
 mod finish;
@@ -17,30 +17,26 @@ use menagerie_model::{
 
 use super::Error;
 
-/// A checked plan that someone confirmed.
+/// A checked plan that a user has confirmed.
 #[derive(Clone, Debug)]
 pub struct NewOperation {
-    /// The ensemble.
     pub ensemble: EnsembleName,
-    /// What was confirmed.
     pub plan: Plan,
-    /// Why, in the person's words.
+    /// The reason that the user gave.
     pub reason: String,
-    /// The request, as in the log.
+    /// The request ID, as in the log.
     pub request_id: String,
-    /// Who asked.
     pub asked_by: String,
-    /// When.
     pub asked_at: Timestamp,
 }
 
-/// Why an operation was not begun.
+/// The reason why an operation wasn't created.
 #[derive(Debug, thiserror::Error)]
 pub enum BeginError {
-    /// Another one holds the ensemble.
+    /// Another operation is open on the ensemble.
     #[error("operation {0} holds the ensemble")]
     Busy(OperationId),
-    /// It could not be recorded.
+    /// The operation couldn't be stored.
     #[error(transparent)]
     Database(#[from] Error),
 }
@@ -48,38 +44,37 @@ pub enum BeginError {
 /// Whether an engine still holds an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lease {
-    /// It does; and what people ask of the operation.
+    /// The lease is held. Includes any pending request to pause, continue or abort.
     Held { wish: Option<OperationWish> },
-    /// Another engine took it, or it ended: nothing was written, nothing more may be done.
+    /// Another engine took over, or the operation ended. Nothing was written, and the engine must stop.
     Lost,
 }
 
-/// What an engine knows after a step, or while it waits.
+/// An operation's progress, saved after each step and while the engine waits.
 #[derive(Clone, Debug)]
 pub struct Progress {
-    /// Each step with what happened.
     pub steps: Vec<StepRecord>,
-    /// The longest gap between two answers that named a leader, in milliseconds.
+    /// The longest gap between two responses from a leader.
     pub longest_leaderless_ms: Option<u64>,
-    /// Changes of leader while it ran.
+    /// The number of leader changes during the operation.
     pub elections: u16,
 }
 
 impl Progress {
-    /// Steps that need nothing more.
+    /// Counts the steps that are done or skipped.
     fn done(&self) -> i16 {
         self.steps.iter().filter(|s| matches!(s.state, StepState::Done | StepState::Skipped)).count() as i16
     }
 }
 
-/// How an operation ends.
+/// The final result of an operation.
 #[derive(Clone, Debug)]
 pub enum Ending {
-    /// Every step has its evidence.
+    /// Every step was completed and verified.
     Succeeded,
-    /// A step could not be done.
+    /// A step failed.
     Failed(Trouble),
-    /// A person ended it.
+    /// A user aborted the operation.
     Aborted,
 }
 
@@ -93,13 +88,12 @@ impl Ending {
     }
 }
 
-/// What became of a wish.
+/// The outcome of a request to pause, continue or abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wished {
-    /// It is recorded; the engine carries it out between two steps.
+    /// The request is stored. The engine acts on it between steps.
     Recorded,
-    /// There is no such operation.
     Missing,
-    /// The operation is not in a state in which that can be asked.
+    /// The operation's state doesn't allow the request.
     NotNow,
 }

@@ -1,14 +1,14 @@
-//! Actions of OpenSaola as this panel saw them.
+//! The history of OpenSaola actions, as Menagerie observed them.
 
 use menagerie_model::{EnsembleName, Timestamp, package::ActionRow};
 
 use super::{Result, Store, error::ask, storable};
 
-/// How long they are kept after they were last seen to change.
+/// How long an action is retained after its last observed change.
 const KEPT_MS: i64 = 90 * 86_400_000;
 
 impl Store {
-    /// Keeps how an action stands. One without a time was never taken by the API server.
+    /// Saves an action's current state. An action has no timestamp only if the API server never accepted it.
     pub async fn keep_action(&self, row: &ActionRow, now: Timestamp) -> Result<()> {
         let said: Vec<_> = row.said.iter().map(|step| storable(step, 4_000)).collect();
         let kept = sqlx::query!(
@@ -31,7 +31,7 @@ impl Store {
         Ok(())
     }
 
-    /// A cluster's newest actions, the newest first.
+    /// Returns a cluster's most recent actions, newest first.
     pub async fn kept_actions(&self, cluster: &str, limit: u32) -> Result<Vec<ActionRow>> {
         let rows = sqlx::query!(
             "select uid, namespace, ensemble, name, baseline, asked_at, state, said from platform_action
@@ -53,7 +53,7 @@ impl Store {
         Ok(rows.collect())
     }
 
-    /// Forgets what is too old.
+    /// Deletes actions that are past their retention.
     pub async fn sweep_actions(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from platform_action where seen_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
         ask("remove old actions of the platform", old.execute(&self.pool)).await?;

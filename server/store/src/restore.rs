@@ -1,4 +1,4 @@
-//! Restores of backups, and how far they are.
+//! Restores of backups and their progress.
 
 use menagerie_model::{
     EnsembleName,
@@ -9,11 +9,11 @@ use menagerie_model::{
 
 use super::{Error, Result, Store, backup::state_of, error::ask, storable};
 
-/// Restores that are listed of an ensemble.
+/// The maximum number of restores listed per ensemble.
 const LISTED: i64 = 20;
 
 impl Store {
-    /// Keeps a restore of an ensemble's backup as it is now.
+    /// Inserts a restore of the ensemble's backup, or updates its progress.
     pub async fn note_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<()> {
         let gaps = &restore.gaps;
         let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
@@ -47,7 +47,7 @@ impl Store {
         ask("say how far a restore is", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// For each of these targets, the number of the last restore that began to write to it, from whichever source.
+    /// Returns, for each target, the number of the last restore that started writing to it, from any source.
     pub async fn last_restores_into(&self, targets: &[String]) -> Result<Vec<i64>> {
         let numbers = sqlx::query_scalar!(
             r#"select max(number) as "number!" from restore where target = any($1) and (target_uid is not null or written > 0) group by target"#,
@@ -56,7 +56,7 @@ impl Store {
         ask("read the last restores into ensembles", numbers.fetch_all(&self.pool)).await
     }
 
-    /// The newest restores of an ensemble's backups.
+    /// Returns the most recent restores of an ensemble's backups.
     pub async fn restores(&self, name: &EnsembleName) -> Result<Vec<Restore>> {
         let rows = sqlx::query!(
             "select number, backup_at, target, actor, alive_at, state, written, same, different, why,

@@ -1,8 +1,8 @@
-//! Scopes as columns of a query: a row is shown if one of them covers it. Everything covers rows that belong to no ensemble, too.
+//! Scopes as query parameters. A row is visible if any scope covers it. `Scope::Everything` also covers rows that belong to no ensemble.
 
 use menagerie_model::access::Scope;
 
-/// Three arrays of one length, for `unnest`; absent parts are null.
+/// Three arrays of equal length, for `unnest`. Parts that a scope lacks are null.
 #[derive(Debug)]
 pub(super) struct ScopeColumns {
     pub clusters: Vec<Option<String>>,

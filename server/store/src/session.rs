@@ -1,4 +1,4 @@
-//! Web sessions by the SHA-256 of their id. What is in them is the business of whoever made them.
+//! Web sessions, keyed by the SHA-256 of their ID. Their content is opaque to the store.
 
 use menagerie_model::Timestamp;
 use sha2::{Digest, Sha256};
@@ -6,32 +6,32 @@ use sqlx::types::Uuid;
 
 use super::{Result, Store, error::ask};
 
-/// A session as it is stored.
+/// A stored session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionRow {
     /// [`session_key`] of the id in the cookie.
     pub key: [u8; 32],
-    /// Whose it is.
+    /// The account that owns the session.
     pub account: Uuid,
-    /// The record, encoded.
+    /// The encoded session record.
     pub data: Vec<u8>,
-    /// The address it was begun from.
+    /// The client address at sign-in.
     pub origin: String,
-    /// When the person signed in.
+    /// When the user signed in.
     pub started_at: Timestamp,
-    /// When it ends without use.
+    /// The idle expiry, which use extends.
     pub expires_at: Timestamp,
-    /// When it ends in any case.
+    /// The absolute expiry.
     pub ends_at: Timestamp,
 }
 
-/// The key under which a session is kept: a copy of the database holds no id that a cookie could carry.
+/// Hashes a session ID into its storage key, so that a copy of the database contains no usable cookie value.
 pub fn session_key(id: &[u8]) -> [u8; 32] {
     Sha256::digest(id).into()
 }
 
 impl Store {
-    /// Adds a session. Answers whether it did: `false` when the key is taken.
+    /// Inserts a session. Returns `false` if the key is taken.
     pub async fn create_session(&self, row: &SessionRow) -> Result<bool> {
         let added = sqlx::query!(
             "insert into web_session (id_hash, account, data, origin, started_at, expires_at, ends_at)
@@ -47,7 +47,7 @@ impl Store {
         Ok(ask("record a session", added.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
-    /// A session that has not ended, of an account that is not disabled.
+    /// Returns the session, unless it has expired or its account is disabled.
     pub async fn find_session(&self, key: &[u8; 32], now: Timestamp) -> Result<Option<SessionRow>> {
         let row = sqlx::query!(
             "select s.account, s.data, s.origin, s.started_at, s.expires_at, s.ends_at
@@ -68,13 +68,13 @@ impl Store {
         }))
     }
 
-    /// Replaces what is in a session.
+    /// Replaces a session's data.
     pub async fn save_session(&self, key: &[u8; 32], data: &[u8]) -> Result<()> {
         let saved = sqlx::query!("update web_session set data = $2 where id_hash = $1", &key[..], data);
         ask("save a session", saved.execute(&self.pool)).await.map(drop)
     }
 
-    /// Moves the end of a session that is in use, never past its longest life.
+    /// Extends a session's idle expiry, but never past its absolute expiry.
     pub async fn touch_session(&self, key: &[u8; 32], expires_at: Timestamp) -> Result<()> {
         let touched = sqlx::query!(
             "update web_session set expires_at = greatest(expires_at, least($2, ends_at)) where id_hash = $1",
@@ -90,7 +90,7 @@ impl Store {
         ask("end a session", deleted.execute(&self.pool)).await.map(drop)
     }
 
-    /// The sessions of an account that have not ended, newest first.
+    /// Returns up to 100 unexpired sessions of an account, newest first.
     pub async fn sessions_of(&self, account: Uuid, now: Timestamp) -> Result<Vec<SessionRow>> {
         let rows = sqlx::query!(
             "select id_hash, data, origin, started_at, expires_at, ends_at
@@ -113,7 +113,7 @@ impl Store {
         Ok(read.collect())
     }
 
-    /// Removes sessions that have ended. Answers how many.
+    /// Deletes expired sessions and returns their number.
     pub async fn sweep_sessions(&self, now: Timestamp) -> Result<u64> {
         let swept = sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
         Ok(ask("remove ended sessions", swept.execute(&self.pool)).await?.rows_affected())

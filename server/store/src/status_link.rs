@@ -1,21 +1,21 @@
-//! Links to status pages, and what such a page needs of the past.
+//! Links to status pages, and the history that those pages show.
 
 use menagerie_model::{EnsembleName, Health, Timestamp, Underway, access::Scope, ensemble::status_link::StatusLink};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
-/// The ensemble that a link was made for.
+/// The ensemble that a link was created for.
 pub struct LinkTarget {
-    /// When the link was made, or taken over from an earlier release.
+    /// When the link was created, or migrated from an earlier release.
     pub written_at: Timestamp,
     /// The ensemble's name.
     pub ensemble: EnsembleName,
-    /// Its UID; earlier releases recorded none.
+    /// The ensemble's UID. Links from earlier releases have none.
     pub uid: Option<String>,
 }
 
 impl Store {
-    /// Adds one and records it, or neither.
+    /// Inserts a link and its audit rows in one transaction.
     pub async fn add_status_link(
         &self,
         (name, uid): (&EnsembleName, &str),
@@ -42,7 +42,7 @@ impl Store {
         .await
     }
 
-    /// Removes one and records it, or neither.
+    /// Deletes a link and writes its audit rows in one transaction.
     pub async fn remove_status_link(&self, id: &str, intent: &AuditIntent) -> Result<()> {
         ask("remove a status link", async {
             let mut tx = self.begin().await?;
@@ -53,7 +53,7 @@ impl Store {
         .await
     }
 
-    /// Those of an ensemble that have not ended, newest first.
+    /// Returns an ensemble's unexpired links, newest first.
     pub async fn status_links(&self, name: &EnsembleName, uid: Option<&str>, now: Timestamp) -> Result<Vec<StatusLink>> {
         let rows = sqlx::query!(
             "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2
@@ -66,7 +66,7 @@ impl Store {
         Ok(rows.map(|row| StatusLink { id: row.id, name: row.name, by: row.created_by, until: row.ends_at.into() }).collect())
     }
 
-    /// Returns the link that has a secret, unless it has ended.
+    /// Returns the target of the link whose secret has this hash, unless the link has expired.
     pub async fn linked_ensemble(&self, hash: &[u8], now: Timestamp) -> Result<Option<LinkTarget>> {
         let row = sqlx::query!(
             "select id, written_at, ensemble, ensemble_uid from status_link where hash = $1 and ends_at > $2",
@@ -81,7 +81,9 @@ impl Store {
         Ok(Some(LinkTarget { written_at: row.written_at.into(), ensemble, uid: row.ensemble_uid }))
     }
 
-    /// Its verdicts from the last before a time on, the oldest first. They are cut out of the states, of which there may be 10,000.
+    /// Returns an ensemble's verdicts, oldest first, starting with the last one before `from`.
+    ///
+    /// The query extracts them from the stored states, because there may be 10,000 of those.
     pub async fn verdicts_since(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<(Timestamp, Health, Option<Underway>)>> {
         let rows = sqlx::query!(
             r#"select at, substring(body from '"health":("\w+")') as health, substring(body from '"underway":("\w+")') as underway from timeline
@@ -100,13 +102,13 @@ impl Store {
             if let Some(error) = health.as_ref().err().or(underway.as_ref().err()) {
                 self.unreadable.record("timeline", place(), error);
             }
-            // Left out, a row would count as more time of the verdict before it.
+            // Skipping an unreadable row would attribute its time to the previous verdict.
             (at, health.unwrap_or(Health::Unknown), underway.unwrap_or_default())
         });
         Ok(verdicts.collect())
     }
 
-    /// The days since then on which any of its numbers were recorded.
+    /// Returns the UTC days since `from` on which any metrics were recorded for the ensemble.
     pub async fn recorded_days(&self, name: &EnsembleName, from: Timestamp) -> Result<Vec<Timestamp>> {
         let days = sqlx::query_scalar!(
             r#"select distinct date_trunc('day', starts_at, 'UTC') as "day!" from series where ensemble = $1 and starts_at >= $2"#,

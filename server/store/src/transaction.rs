@@ -1,6 +1,8 @@
-//! How transactions begin. Whoever asked may be gone at any moment, and what was done for them is dropped where it stands. `sqlx` does not count a
-//! transaction whose `begin` was sent and whose answer nobody awaited: the connection would go back to the pool with it, and what others write there
-//! later would wait for a commit that never comes. So the beginning runs to its end by itself, and is rolled back when nobody takes it.
+//! A cancellation-safe way to begin transactions.
+//!
+//! A caller's future can be dropped at any time. `sqlx` doesn't track a transaction whose `begin` was sent but not awaited: the connection
+//! would return to the pool with it open, and later writes on it would never be committed. So `begin` runs in its own task, and the
+//! transaction is rolled back if the caller is gone.
 
 use sqlx::{Error, Postgres, Result, Transaction};
 
@@ -9,13 +11,13 @@ use super::Store;
 type Begun = Transaction<'static, Postgres>;
 
 impl Store {
-    /// A transaction that writes.
+    /// Begins a read-write transaction.
     pub(super) async fn begin(&self) -> Result<Begun> {
         let pool = self.pool.clone();
         taken(async move { pool.begin().await }).await
     }
 
-    /// One that only reads, and sees one moment.
+    /// Begins a read-only transaction that sees a single snapshot.
     pub(super) async fn begin_reading(&self) -> Result<Begun> {
         let pool = self.pool.clone();
         taken(async move { pool.begin_with("begin isolation level repeatable read read only").await }).await

@@ -12,7 +12,7 @@ use tracing::warn;
 /// The number of rows that are remembered and logged for one table. It bounds memory and the log.
 const MAX_ROWS: usize = 10_000;
 
-/// The unreadable rows that this process has met since its start, by table. Clones share them.
+/// The unreadable rows that this process has encountered, by table. Clones share the same state.
 #[derive(Clone, Debug, Default)]
 pub struct UnreadableRows(Arc<Mutex<BTreeMap<&'static str, HashSet<u64>>>>);
 

@@ -1,4 +1,4 @@
-//! Changes of znodes with what brings them back. Who made them and how they ended stands in the audit.
+//! Znode changes and their undo data. The actor and the outcome are in the audit log.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -8,33 +8,33 @@ use menagerie_model::{
 
 use super::{AuditIntent, Error, Result, Store, audit::append_intent, error::ask};
 
-/// How long it can be undone.
+/// How long a change can be undone.
 const KEPT_MS: i64 = 30 * 86_400_000;
 
-/// What is needed to undo a change.
+/// The data needed to undo a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Undo {
-    /// The znode that it was about.
+    /// The changed znode.
     pub path: ZnodePath,
-    /// The writes, as JSON; nothing where they were not kept.
+    /// The writes that undo the change, as JSON; `None` if they weren't retained.
     pub writes: Option<String>,
-    /// Whether it was undone before.
+    /// Whether the change has already been undone.
     pub is_undone: bool,
     /// When the change, or a part of it, was completed; `None` if it failed or never ended.
     pub completed_at: Option<Timestamp>,
 }
 
-/// One of the ensembles that have had a name.
+/// One particular ensemble among those that have had the same name over time.
 #[derive(Clone, Debug)]
 pub struct Incarnation {
-    /// Its UID.
+    /// The ensemble's UID.
     pub uid: String,
-    /// Rows without a UID count from this time on.
+    /// The time from which rows without a UID are attributed to this ensemble.
     pub since: Timestamp,
 }
 
 impl Store {
-    /// Records a change before it is made, with what undoes it. Answers its number in the audit.
+    /// Records a change and its undo data before the change is applied. Returns its audit number.
     pub async fn begin_znode_change(
         &self,
         intent: &AuditIntent,
@@ -63,28 +63,28 @@ impl Store {
         .await
     }
 
-    /// What undoes a change is known only now: it has created znodes.
+    /// Saves undo data that is known only after the change, because the change created znodes.
     pub async fn keep_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
         let row = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
         ask("keep what undoes a change of a znode", row.execute(&self.pool)).await?;
         Ok(())
     }
 
-    /// Only a part of a change was made: what undoes that part.
+    /// Marks a change as partly applied, and saves the undo data for that part.
     pub async fn keep_undo_of_part(&self, number: i64, undo: Option<&str>) -> Result<()> {
         let row = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
         ask("keep what undoes a part of a change of znodes", row.execute(&self.pool)).await?;
         Ok(())
     }
 
-    /// A change was undone by another.
+    /// Records that a change was undone by another change.
     pub async fn znode_change_undone(&self, number: i64, by: i64) -> Result<()> {
         let row = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, by);
         ask("note that a change of a znode was undone", row.execute(&self.pool)).await?;
         Ok(())
     }
 
-    /// What is needed to undo a change of an ensemble's znodes.
+    /// Returns the undo data for one of an ensemble's znode changes.
     pub async fn find_undo(&self, name: &EnsembleName, of: &Incarnation, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
             r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
@@ -110,7 +110,7 @@ impl Store {
         .transpose()
     }
 
-    /// The newest changes at and below a path, `most` at most.
+    /// Returns up to `limit` changes at or below `root`, newest first.
     pub async fn znode_changes(&self, name: &EnsembleName, of: &Incarnation, at: &ZnodePath, most: i64) -> Result<Vec<ZnodeChanged>> {
         let below = if at.as_str() == "/" { "/".to_owned() } else { format!("{at}/") };
         let rows = sqlx::query!(
@@ -150,7 +150,7 @@ impl Store {
         self.all_or_error("znode_change", changed)
     }
 
-    /// Forgets what old changes took away.
+    /// Clears undo data that is past its retention.
     pub async fn sweep_znode_changes(&self, now: Timestamp) -> Result<()> {
         let old =
             sqlx::query!("update znode_change set undo = null where undo is not null and at < $1", now.plus_ms(-KEPT_MS).to_datetime());

@@ -1,4 +1,4 @@
-//! The first measurement of a tree on each day.
+//! Usage of znode trees: the first measurement of each day.
 
 use menagerie_model::{EnsembleName, Timestamp, znode::usage::Usage};
 
@@ -8,7 +8,7 @@ const DAY_MS: i64 = 86_400_000;
 const KEPT_DAYS: i64 = 8;
 
 impl Store {
-    /// Keeps a measurement, unless its day has one. `tree` tells apart what was measured, and as whom.
+    /// Saves a measurement, unless its day already has one. `tree` identifies the measured subtree and the identity that read it.
     pub async fn keep_usage(&self, name: &EnsembleName, tree: &str, usage: &Usage) -> Result<()> {
         let row = sqlx::query!(
             "insert into znode_usage (cluster, namespace, ensemble, tree, day, usage) values ($1, $2, $3, sha256($4), $5, $6) on conflict do nothing",
@@ -22,12 +22,12 @@ impl Store {
         ask("keep the usage of a tree", row.execute(&self.pool)).await.map(drop)
     }
 
-    /// The newest measurement before today.
+    /// Returns the most recent measurement before today.
     pub async fn earlier_usage(&self, name: &EnsembleName, tree: &str, now: Timestamp) -> Result<Option<Usage>> {
         self.newest_usage(name, tree, 0, now.ms() / DAY_MS - 1).await
     }
 
-    /// The measurement of today.
+    /// Returns today's measurement.
     pub async fn todays_usage(&self, name: &EnsembleName, tree: &str, now: Timestamp) -> Result<Option<Usage>> {
         self.newest_usage(name, tree, now.ms() / DAY_MS, i64::MAX).await
     }
@@ -48,7 +48,7 @@ impl Store {
             .and_then(|usage| self.unreadable.check("znode_usage", format_args!("{tree:?} of {name}"), serde_json::from_value(usage)).ok()))
     }
 
-    /// Forgets those that nothing is compared with any more.
+    /// Deletes measurements that are too old to be used in comparisons.
     pub async fn sweep_usage(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from znode_usage where day < $1", now.ms() / DAY_MS - KEPT_DAYS);
         ask("forget the usage of past days", old.execute(&self.pool)).await.map(drop)

@@ -1,4 +1,4 @@
-//! Whether each rule holds at this moment.
+//! Evaluates alert rules at one point in time.
 
 use std::sync::Arc;
 
@@ -9,30 +9,30 @@ use menagerie_model::{
     fleet::ClusterState,
 };
 
-/// What one look shows.
+/// The result of evaluating a rule once.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sign {
-    /// The rule holds.
+    /// The rule's condition is met.
     Holds(Evidence),
-    /// It holds, but another alert says the same or more: its time runs, and it does not fire.
+    /// The condition is met, but another alert covers it. Its timer runs, but it doesn't fire.
     Covered,
-    /// Nobody knows, or its number is just short of the limit: it neither begins nor ends.
+    /// The state is unknown, or the value is just short of the limit. The alert neither fires nor resolves.
     Undecided,
-    /// It does not hold.
+    /// The condition is not met.
     Clear,
 }
 
-/// An alert ends once its number is so far from its limit.
+/// How far a value must move back from the limit for its alert to resolve, as a fraction of the limit.
 const BAND: f64 = 0.1;
 
 impl Sign {
-    /// Of a rule that says all by itself.
+    /// Returns the result for a rule that needs no evidence.
     pub const fn plain(holds: bool) -> Self {
         if holds { Self::Holds(Evidence::Plain) } else { Self::Clear }
     }
 }
 
-/// Of a rule about one ensemble. `is_cut_off` says that an alert of its cluster explains why it is unknown.
+/// Evaluates a rule for one ensemble. `has_cluster_alert` means that an alert on its cluster explains why its health is unknown.
 pub fn of_ensemble(rule: Rule, in_force: InForce, status: &EnsembleStatus, is_cut_off: bool, now: Timestamp) -> Sign {
     match rule.gauge().zip(in_force.limit) {
         _ if status.health == Health::Stopped => Sign::Clear,
@@ -47,7 +47,7 @@ pub fn of_ensemble(rule: Rule, in_force: InForce, status: &EnsembleStatus, is_cu
     }
 }
 
-/// The worse includes the better, so that a verdict which wavers between them is one trouble.
+/// Evaluates a health rule. Worse health also meets the milder rules, so a flapping verdict counts as one incident.
 fn of_health(rule: Rule, status: &EnsembleStatus) -> Sign {
     let holds = match rule {
         Rule::NoQuorum => status.health == Health::NoQuorum,
@@ -70,13 +70,13 @@ fn of_number(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timestamp) 
             Sign::Holds(Evidence::Number { pod: member.pod.clone(), value: gauge.whole(value), limit })
         }
         Some((_, value)) if gauge.is_beyond(value, near) => Sign::Undecided,
-        // A number that was too high has not become better by its member going away.
+        // A value over the limit hasn't recovered just because its member stopped reporting.
         None if status.health == Health::NoQuorum || status.health == Health::Unknown => Sign::Undecided,
         _ => Sign::Clear,
     }
 }
 
-/// Of the two rules about a cluster, with its ensembles: that its API server is away, and that most of them can't be polled at once.
+/// Evaluates the two cluster rules: the API server is unreachable, and most of the cluster's ensembles are unreachable at once.
 pub fn of_cluster(cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]) -> [(Rule, Sign); 2] {
     let count = |which: fn(Health) -> bool| statuses.iter().filter(|status| status.underway.is_none() && which(status.health)).count();
     let (unknown, running) = (count(|health| health == Health::Unknown), count(|health| health != Health::Stopped));

@@ -1,5 +1,7 @@
-//! What a receiver still has to hear. There is no queue: each alert knows who has heard of it, so a mute that ends, a night that is over and a receiver
-//! that comes back all lead to one message of what is so then.
+//! Tracks the notifications that each receiver is due.
+//!
+//! There is no queue: each alert records which receivers were notified. When a mute or quiet hours end, or a receiver recovers, it gets one
+//! message with the current state.
 
 use menagerie_model::{
     Timestamp,
@@ -10,7 +12,9 @@ use menagerie_model::{
 use super::Tracker;
 
 impl Tracker {
-    /// The next message, the most urgent first: alerts that it `wants` and has not confirmed, and the ends of those that it may have heard of.
+    /// Returns the alerts for a receiver's next message, most urgent first.
+    ///
+    /// These are the firing alerts that it `wants` and hasn't confirmed, and the resolved alerts that it may have been notified of.
     pub fn due(&mut self, receiver: &str, wants: impl Fn(&Alert) -> bool, may_hear: impl Fn(&Alert) -> bool) -> Vec<Alert> {
         let mut due = Vec::new();
         for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {
@@ -18,7 +22,7 @@ impl Tracker {
             let is_due = if alert.resolved_at.is_some() { told.is_some() } else { told != Some(true) && wants(alert) };
             if is_due && may_hear(alert) {
                 if told.is_none() {
-                    // A message without an answer may have arrived.
+                    // Record the attempt first: a message may arrive even if there is no response.
                     alert.told.insert(receiver.into(), false);
                     self.changed.insert(alert.id.clone());
                 }
@@ -29,7 +33,7 @@ impl Tracker {
         due
     }
 
-    /// It has taken that message.
+    /// Records that the receiver accepted a message.
     pub fn sent(&mut self, receiver: &str, message: &[Alert], now: Timestamp) {
         for sent in message {
             let is_resolved = sent.resolved_at.is_some();
@@ -46,13 +50,13 @@ impl Tracker {
         }
     }
 
-    /// It has not.
+    /// Records that a message could not be delivered.
     pub fn not_sent(&mut self, receiver: &str, message: &[Alert], fault: DeliveryFault, now: Timestamp) {
         let event = |alert: &Alert| (alert.on.clone(), now, alert.rule, AlertEvent::NotSent { receiver: receiver.into(), fault });
         self.happened.extend(message.iter().map(event));
     }
 
-    /// Makes alerts due again whose repetition failed.
+    /// Marks alerts as due again after a repeat notification failed.
     pub fn not_repeated(&mut self, receiver: &str, message: &[Alert]) {
         for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {
             if let Some(is_confirmed) = alert.told.get_mut(receiver).filter(|_| message.iter().any(|sent| sent.id == alert.id)) {
@@ -62,7 +66,7 @@ impl Tracker {
         }
     }
 
-    /// Gives up on ends that could not be told for a day, as to a receiver that was removed.
+    /// Drops resolution notices that have been undeliverable for a day, for example because the receiver was removed.
     pub fn give_up(&mut self, now: Timestamp) {
         for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {
             if !alert.told.is_empty() && alert.resolved_at.is_some_and(|at| at.plus_ms(DAY) < now) {

@@ -17,12 +17,12 @@ fn three() -> Example {
     ensemble("orders").voters(3).leader(1)
 }
 
-/// A tracker that is looked at every second, and a receiver that takes everything.
+/// A tracker that is updated every second, and a receiver that accepts everything.
 #[derive(Default)]
 struct Night {
     tracker: Tracker,
     seconds: u64,
-    /// By how much the wall clock is wrong.
+    /// The offset of the wall clock.
     jump_ms: i64,
     thresholds: Vec<Threshold>,
     is_cut_off: bool,
@@ -42,7 +42,7 @@ impl Night {
         }
     }
 
-    /// What is told after so long: `+rule` for a beginning, `-rule` for an end.
+    /// Advances time and returns the notifications sent: `+rule` for firing, `-rule` for resolved.
     fn told(&mut self, seconds: u64, status: &EnsembleStatus) -> String {
         self.pass(seconds, status);
         let due = self.tracker.due("pager", |_| true, |_| true);

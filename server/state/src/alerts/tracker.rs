@@ -1,4 +1,4 @@
-//! Which alerts fire. Durations count by a clock that nobody sets, so a wall clock that jumps neither fires nor ends any.
+//! Tracks which alerts are firing. Durations use a monotonic clock, so a jump of the wall clock neither fires nor resolves an alert.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -14,40 +14,40 @@ use uuid::Uuid;
 
 use super::Sign;
 
-/// An alert ends once its rule has not held for as long as it had to hold, and for so many seconds at most.
+/// An alert resolves once its condition has been clear for as long as it took to fire, up to this limit.
 const CLEARS_S: u32 = 60;
 
-/// A moment by both clocks.
+/// The current time on both clocks.
 #[derive(Clone, Copy, Debug)]
 pub struct Now {
-    /// For people.
+    /// The time shown to users.
     pub wall: Timestamp,
-    /// Since some beginning.
+    /// The time since an arbitrary start, for measuring durations.
     pub steady: Duration,
 }
 
-/// Something for the timeline.
+/// An alert event for the timeline.
 pub type Happened = (Scope, Timestamp, Rule, AlertEvent);
 
-/// Alerts that are not settled, and rules that are about to turn.
+/// The unsettled alerts, and the rules that are about to fire or resolve.
 #[derive(Debug, Default)]
 pub struct Tracker {
     pub(super) subjects: HashMap<Scope, Subject>,
-    /// Ids of those that changed since they were last stored.
+    /// The IDs of the alerts that changed since they were last stored.
     pub(super) changed: HashSet<String>,
-    /// Since it was last emptied.
+    /// The events since the caller last drained this list.
     pub happened: Vec<Happened>,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Subject {
     pub alerts: Vec<Alert>,
-    /// Since when a rule has held, or has not.
+    /// For each pending transition: whether the rule's condition is met, and since when.
     streaks: HashMap<Rule, (bool, Duration)>,
 }
 
 impl Tracker {
-    /// Takes in one look at the rules of a subject, the worst first.
+    /// Applies one evaluation of a subject's rules, which must be ordered worst first.
     pub fn look(&mut self, on: &Scope, signs: impl IntoIterator<Item = (Rule, InForce, Sign)>, now: Now) {
         let mut is_said = false;
         for (rule, in_force, sign) in signs {
@@ -64,12 +64,12 @@ impl Tracker {
         }
     }
 
-    /// Answers whether the rule fires afterwards.
+    /// Fires or resolves a rule's alert if it is due. Returns whether it is firing afterwards.
     fn turn(&mut self, on: &Scope, rule: Rule, in_force: InForce, sign: Sign, now: Now) -> bool {
         let Some(subject) = self.subjects.get_mut(on) else { return false };
         let is_open = |alert: &Alert| alert.rule == rule && alert.resolved_at.is_none();
         let (fires, holds) = (subject.alerts.iter().any(is_open), matches!(sign, Sign::Holds(_) | Sign::Covered));
-        // Its cause is often found after it has fired. It is then shown, and not sent anew.
+        // The cause is often found after the alert has fired. Update the evidence without notifying again.
         if let Sign::Holds(evidence @ Evidence::Finding(_)) = &sign
             && let Some(alert) = subject.alerts.iter_mut().find(|alert| is_open(alert))
             && alert.evidence != *evidence
@@ -109,29 +109,29 @@ impl Tracker {
         holds
     }
 
-    /// Everything that has an alert or is about to.
+    /// Returns every scope that has an alert or is about to get one.
     pub fn subjects(&self) -> Vec<Scope> {
         self.subjects.keys().cloned().collect()
     }
 
-    /// Those that are not settled, and those whose end has not been stored yet.
+    /// Returns the unsettled alerts, and those whose resolution isn't stored yet.
     pub fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.subjects.values().flat_map(|subject| &subject.alerts)
     }
 
-    /// Those that have to be stored.
+    /// Returns the alerts that need to be stored.
     pub fn changed(&self) -> Vec<Alert> {
         self.alerts().filter(|alert| self.changed.contains(&alert.id)).cloned().collect()
     }
 
-    /// They have been. One that has changed again since still has to be.
+    /// Marks alerts as stored, except those that have changed again since.
     pub fn stored(&mut self, alerts: &[Alert]) {
         for alert in alerts.iter().filter(|alert| self.subjects.get(&alert.on).is_some_and(|subject| subject.alerts.contains(alert))) {
             self.changed.remove(&alert.id);
         }
     }
 
-    /// Leaves all to another replica, but for what has yet to be stored.
+    /// Drops everything but unstored changes, when another replica takes over.
     pub fn forget_stored(&mut self) {
         self.subjects.retain(|_, subject| {
             subject.streaks.clear();
@@ -140,7 +140,7 @@ impl Tracker {
         });
     }
 
-    /// Goes on with what is stored: forgets what is settled, and takes in what another replica began.
+    /// Merges the stored alerts: drops settled alerts, and adopts those that another replica fired.
     pub fn adopt(&mut self, stored: &[Alert]) {
         self.subjects.retain(|_, subject| {
             subject.alerts.retain(|alert| !alert.is_settled() || self.changed.contains(&alert.id));

@@ -1,13 +1,13 @@
-//! Whether the members that serve agree: one version, the same data by ZooKeeper's own digest, and the same number of znodes at the same zxid.
+//! Checks that serving members are consistent: the same version, the same ZooKeeper data digest, and the same znode count at the same zxid.
 
 use menagerie_model::{Timestamp, Zxid, ensemble::finding::Finding};
 
 use crate::projection::Sight;
 
-/// At one zxid the counts are equal; `srvr` reads the two one after the other, so that a few may come between.
+/// Counts are equal at the same zxid, but `srvr` doesn't read the two atomically, so a few writes may come in between.
 const FEW: u64 = 10;
 
-/// What they disagree in.
+/// Reports inconsistencies between members.
 pub fn of(sights: &[Sight<'_>], leader: Option<usize>) -> Vec<Finding> {
     let mut found: Vec<Finding> = leader.map(|leader| znodes(sights, &sights[leader])).unwrap_or_default();
     found.extend(digests(sights));
@@ -15,7 +15,8 @@ pub fn of(sights: &[Sight<'_>], leader: Option<usize>) -> Vec<Finding> {
     found
 }
 
-/// From 3.6 on every transaction carries a digest of the leader's tree, and a member counts those that its own tree does not have.
+/// Reports digest mismatches. Since 3.6 every transaction carries a digest of the leader's tree, and each member counts those that don't
+/// match its own.
 fn digests(sights: &[Sight<'_>]) -> impl Iterator<Item = Finding> {
     let differs = |sight: &Sight<'_>| {
         let transactions = sight.fresh().and(sight.member.mntr.as_ref())?.value.digest_mismatches?;
@@ -35,7 +36,7 @@ fn znodes(sights: &[Sight<'_>], leader: &Sight<'_>) -> Vec<Finding> {
     sights.iter().filter_map(differs).collect()
 }
 
-/// Whether the last two answers stood at this zxid: under load the count may belong to the next one.
+/// Returns whether the last two polls reported this zxid. Under load, the znode count may belong to the next zxid.
 fn rests(trail: &[(Timestamp, Zxid)], zxid: Zxid) -> bool {
     trail.len() >= 2 && trail.iter().rev().take(2).all(|(_, stood)| *stood == zxid)
 }

@@ -1,4 +1,4 @@
-//! Causes instead of symptoms: what keeps members from serving is said once, with what helps, and not as one finding for each of them.
+//! Replaces symptoms with causes. The reason why members aren't serving is reported once, with its remedy, instead of once per member.
 
 use std::collections::BTreeMap;
 
@@ -13,19 +13,19 @@ use menagerie_model::{
 
 use super::{Sight, faults};
 
-/// An election takes seconds, and a first start some more. Members that look for a leader for longer, in milliseconds, do not find each other.
+/// An election takes seconds, and a little longer on first start. Members that look for a leader for this long can't reach each other.
 const ELECTS_MS: i64 = 60_000;
-/// A server that is alone by its configuration serves at once, and never looks for others.
+/// A server configured as standalone serves at once, and never looks for peers.
 const STARTS_MS: i64 = 15_000;
-/// Reasons of Kubernetes for an image that does not come.
+/// The Kubernetes reasons for an image that can't be pulled.
 const PULLING: [&str; 5] = ["ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "RegistryUnavailable"];
-/// The last words of a registry's error; all of it takes three lines.
+/// The maximum length of the last clause of a registry error. The full error takes three lines.
 const LONGEST_WHY: usize = 80;
 
-/// Puts causes in the place of what they explain.
+/// Adds the causes and removes the findings that they explain.
 pub fn name(observed: &ObservedEnsemble, sights: &[Sight<'_>], led: bool, now: Timestamp, found: &mut Vec<Finding>) {
     let faults = faults::of(observed, sights, now);
-    // Why they do not meet says more than that they do not.
+    // A known fault says more than the failed election that it causes.
     let election = if led || !faults.is_empty() { Vec::new() } else { of_election(observed, sights, now) };
     let causes = [of_pods(sights), faults, of_tls(sights), election].concat();
     let explains = |finding: &Finding| match finding {
@@ -54,7 +54,7 @@ fn members(cause: &Finding) -> &[MyId] {
     }
 }
 
-/// What a pod waits for, and more pods with it.
+/// An image or object that one or more pods are waiting for.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Lacks {
     Image(String, Option<String>),
@@ -97,7 +97,7 @@ fn of_tls(sights: &[Sight<'_>]) -> Vec<Finding> {
     if members.is_empty() { Vec::new() } else { vec![Finding::TlsOnly { members }] }
 }
 
-/// Members that run and look for a leader, enough of them to elect one.
+/// Reports running members that keep looking for a leader, although there are enough of them to elect one.
 fn of_election(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Vec<Finding> {
     let voters: Vec<&Member> = sights.iter().map(|sight| &sight.member).filter(|member| member.votes()).collect();
     let looks_for = |member: &&&Member, span: i64| {
@@ -105,7 +105,7 @@ fn of_election(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp
         member.state == MemberState::NotServing && long(member.since) && long(member.facts.as_ref().and_then(|facts| facts.started_at))
     };
     if let [alone] = voters.as_slice() {
-        // One that was killed for its memory has much data to load.
+        // A member that was OOM-killed has a lot of data to load.
         let is_loading = alone.facts.as_ref().is_some_and(|facts| facts.oom_killed_at.is_some());
         let set = observed.stateful_set.as_ref().filter(|_| !is_loading && looks_for(&alone, STARTS_MS));
         return set.map(|set| Finding::LooksForOthers { myid: alone.myid, object: format!("StatefulSet {set}") }).into_iter().collect();

@@ -1,16 +1,16 @@
-//! Why members do not serve by their own logs, once for all of which the same is true.
+//! Explains from their logs why members aren't serving. Members with the same fault share one finding.
 
 use menagerie_core::observed::{LastWords, ObservedEnsemble, ObservedMember, Unreached};
 use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, ensemble::finding::Finding};
 
 use crate::projection::Sight;
 
-/// Names follow their pods within this time, in milliseconds.
+/// The time within which DNS names catch up with their pods.
 const SETTLES_MS: i64 = 60_000;
-/// What a member that serves logged of others stands for so long, in milliseconds.
+/// How long a serving member's log entries about its peers stay relevant.
 const FRESH_MS: i64 = 180_000;
 
-/// What the logs explain.
+/// Reports the faults found in the members' logs.
 pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Vec<Finding> {
     let mut found: Vec<(ServerFault, Vec<MyId>)> = Vec::new();
     for (fault, myid) in sights.iter().filter_map(|sight| Some((fault(observed, sights, sight, now)?, sight.member.myid))) {
@@ -22,7 +22,7 @@ pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> 
     found.into_iter().map(|(fault, members)| Finding::Faulty { members, fault }).collect()
 }
 
-/// Whether both are one, which is then all that both say.
+/// Merges `other` into `existing` if they are the same fault, and returns whether they were.
 fn merge(known: &mut ServerFault, other: &ServerFault) -> bool {
     match (known, other) {
         (ServerFault::DiskFull { volumes: all }, ServerFault::DiskFull { volumes: more })
@@ -31,7 +31,7 @@ fn merge(known: &mut ServerFault, other: &ServerFault) -> bool {
             all.extend(new);
             true
         }
-        // Ids that are swapped.
+        // Swapped IDs.
         (ServerFault::IdOfAnother { address }, ServerFault::IdOfAnother { address: other }) => {
             *address = address.take().filter(|address| Some(address) == other.as_ref());
             true
@@ -53,7 +53,7 @@ fn fault(observed: &ObservedEnsemble, sights: &[Sight<'_>], sight: &Sight<'_>, n
     own.map(|fault| with_volume(with_owner(fault, observed, member), member)).or_else(|| unreached(observed, sights, since_out(sight)?))
 }
 
-/// What it said before it went out explains nothing of now.
+/// Returns the member's log if it was read after the member stopped serving. An older log can't explain the outage.
 fn since_out<'a>(sight: &'a Sight<'_>) -> Option<&'a (Timestamp, LastWords)> {
     sight.memory.last_words.as_ref().filter(|(at, _)| sight.member.since.is_some_and(|since| *at >= since))
 }
@@ -62,7 +62,7 @@ fn own_fault(sight: &Sight<'_>) -> Option<ServerFault> {
     since_out(sight).and_then(|(_, words)| words.fault.clone()).or_else(|| by_code(&sight.member))
 }
 
-/// The codes of ZooKeeper that no shell has.
+/// Maps the exit codes that are specific to ZooKeeper and can't come from a shell.
 fn by_code(member: &Member) -> Option<ServerFault> {
     match member.facts.as_ref()?.exit_code? {
         3 => Some(ServerFault::DataForbidden),
@@ -72,7 +72,7 @@ fn by_code(member: &Member) -> Option<ServerFault> {
     }
 }
 
-/// IDs are swapped only if the address that a member can't listen on is another member's.
+/// Reports swapped IDs if the address that a member can't listen on belongs to another member.
 fn with_owner(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) -> ServerFault {
     let ServerFault::CannotListen { address: Some(address) } = &fault else { return fault };
     let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
@@ -94,7 +94,8 @@ fn with_volume(fault: ServerFault, member: &Member) -> ServerFault {
     ServerFault::DiskFull { volumes: named.into_iter().collect() }
 }
 
-/// Whether it looks in vain for one whose pod runs. One that fails by itself is sought in vain whatever its name does.
+/// Explains why a member can't reach a peer whose pod is running. Ignores peers with a fault of their own, which are unreachable regardless
+/// of DNS.
 fn unreached(observed: &ObservedEnsemble, sights: &[Sight<'_>], (read_at, words): &(Timestamp, LastWords)) -> Option<ServerFault> {
     let is_there = |sight: &Sight<'_>| is_long_out(&sight.member, *read_at) && own_fault(sight).is_none();
     let runs = |tried: &&Unreached| sights.iter().any(|sight| sight.member.myid == tried.myid && is_there(sight));
@@ -106,7 +107,7 @@ fn unreached(observed: &ObservedEnsemble, sights: &[Sight<'_>], (read_at, words)
     let outdated = |tried: &&Unreached| {
         let member = observed.members.iter().find(|member| member.myid == tried.myid)?;
         let (address, ip) = (tried.address.clone()?, member.facts.as_ref()?.ip.as_deref()?);
-        // The address of a Service is another one by design.
+        // A Service's address differs from the pod's by design.
         let is_pods_own = tried.host.split('.').next() == Some(member.names.host.as_str());
         let fault = ServerFault::AddressOutdated { myid: tried.myid, host: tried.host.clone(), address: address.clone() };
         (is_pods_own && address != ip).then_some(fault)
@@ -114,7 +115,7 @@ fn unreached(observed: &ObservedEnsemble, sights: &[Sight<'_>], (read_at, words)
     unreached.iter().find_map(outdated)
 }
 
-/// Whether its server has run for long without serving.
+/// Returns whether the member's pod is running but has not served for a long time.
 fn is_long_out(member: &Member, now: Timestamp) -> bool {
     let long = |at: Option<Timestamp>| at.is_some_and(|at| at.plus_ms(SETTLES_MS) < now);
     let has_pod = member.facts.as_ref().is_some_and(|facts| !facts.terminating && facts.phase == "Running");

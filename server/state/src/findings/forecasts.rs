@@ -1,10 +1,10 @@
-//! What will go wrong if it goes on like this. Each is told once, of its worst member, from the limit of its alert rule on.
+//! Forecasts problems from current trends. Each is reported once, for the worst member, when it passes the limit of its alert rule.
 
 use menagerie_model::{Member, Timestamp, alert::Rule, ensemble::finding::Finding};
 
 use crate::projection::Sight;
 
-/// The most urgent first.
+/// Returns the forecasts, most urgent first.
 pub fn of(sights: &[Sight<'_>], now: Timestamp) -> impl Iterator<Item = Finding> {
     [Rule::VolumeFills, Rule::Certificate, Rule::Connections, Rule::Clock].into_iter().filter_map(move |rule| {
         let (gauge, limit) = rule.gauge().zip(rule.limit())?;

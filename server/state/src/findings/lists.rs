@@ -1,4 +1,4 @@
-//! Members that say different things of who belongs to the ensemble, or that belong to another one by their own word.
+//! Detects members that disagree about the ensemble's membership, or that report belonging to another ensemble.
 
 use std::collections::BTreeMap;
 
@@ -7,16 +7,16 @@ use menagerie_model::{MyId, Timestamp, ensemble::finding::Finding};
 
 use crate::projection::Sight;
 
-/// A change reaches all members at once; their answers are a quarter of a minute apart. In milliseconds.
+/// The grace period for a disagreement. A change reaches all members at once, but their responses are 15 seconds apart.
 const SETTLES_MS: i64 = 60_000;
 
-/// What contradicts itself.
+/// Reports contradictory member lists.
 pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, now: Timestamp) -> Vec<Finding> {
     let other = told.list_of.clone().map(|ensemble| Finding::ListOfAnother { ensemble });
     other.into_iter().chain(differing(observed, sights, now)).collect()
 }
 
-/// A rollout brings another list to one member after the other.
+/// Reports members that count different numbers of voters, except during a rollout, which updates their lists one at a time.
 fn differing(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Option<Finding> {
     let counts = |sight: &Sight<'_>| sight.memory.counts.filter(|(_, since)| since.plus_ms(SETTLES_MS) < now).map(|(size, _)| size);
     let mut by_count: BTreeMap<u16, Vec<MyId>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! How an ensemble was made: by which release of ZooKeeper, and whether its members know that it has served.
+//! Checks how an ensemble is set up: its ZooKeeper release, and whether it is marked as formed.
 
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
@@ -12,14 +12,14 @@ use menagerie_model::{
 
 use crate::projection::Sight;
 
-/// The note that an ensemble has served is written within seconds, in milliseconds.
+/// The grace period for marking an ensemble as formed, which normally happens within seconds of it serving.
 const NOTED_MS: i64 = 60_000;
 
-/// What is wrong with that.
+/// Reports a flawed release, and a serving ensemble that isn't marked as formed.
 pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], leader: Option<usize>, now: Timestamp) -> Vec<Finding> {
     let leader = leader.map(|leader| &sights[leader]);
     let version = leader.and_then(Sight::fresh).map(|srvr| srvr.version.clone());
-    // That its branch has ended weighs less, and is said apart.
+    // End of support is less severe, and is reported separately.
     let is_flawed = |version: &String| Known::against(version).is_some_and(|known| known.flaw != ReleaseFlaw::Ended);
     let is_packaged = observed.driver == DriverKind::OpenSaola;
     let flawed = version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });

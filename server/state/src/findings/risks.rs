@@ -1,4 +1,4 @@
-//! What goes well until it does not: data that outgrows the heap, an epoch that ends, doors that stand open, a branch without fixes.
+//! Warnings for healthy ensembles: heap pressure, zxid rollover, open admin endpoints and unsupported releases.
 
 use menagerie_core::observed::{ObservedEnsemble, Told};
 use menagerie_model::{
@@ -9,10 +9,11 @@ use menagerie_model::{
 
 use crate::projection::Sight;
 
-/// From so much of an epoch on there is still time to choose the hour of its end: five days of 10,000 writes a second leave twelve hours.
+/// The share of an epoch's zxids at which to warn, leaving time to schedule the rollover. At 10,000 writes a second an epoch lasts five
+/// days, so twelve hours remain.
 const EPOCH_PERCENT: u8 = 90;
 
-/// The most urgent first.
+/// Returns the risks, most urgent first.
 pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, leader: Option<usize>) -> Vec<Finding> {
     let leader = leader.map(|leader| &sights[leader]);
     let skipped = observed.startup.acls_skipped.map(|by| Finding::AclsSkipped { by });
@@ -26,7 +27,7 @@ pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, leader
     found.into_iter().flatten().collect()
 }
 
-/// A heap that doesn't fit its container, and kills for that reason. These stay after the member is back.
+/// Reports a heap that doesn't fit its container, and OOM kills. These findings remain after the member has recovered.
 pub fn of_memory(observed: &ObservedEnsemble, sights: &[Sight<'_>], now: Timestamp) -> Vec<Finding> {
     let killed = |sight: &Sight<'_>| {
         let at = sight.member.facts.as_ref()?.oom_killed_at.filter(|at| at.plus_ms(DAY) > now)?;
@@ -43,7 +44,7 @@ fn crowded(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Option<Finding>
     heap::crowds(sizes.max()?, heap_mb).map(|data_mb| Finding::HeapCrowded { data_mb, heap_mb })
 }
 
-/// A server without elections has no epoch that ends.
+/// Reports an approaching zxid rollover. A standalone server has no elections, so its epoch doesn't end.
 fn epoch(leader: &Sight<'_>) -> Option<Finding> {
     let percent = leader.fresh().filter(|_| leader.member.state == MemberState::Leader)?.zxid.used_percent();
     (percent >= EPOCH_PERCENT).then_some(Finding::EpochEnds { percent })
@@ -55,7 +56,9 @@ fn copies(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told) -> Opt
     observed.admin_port.filter(|_| is_open).map(|port| Finding::CopiesOpen { port })
 }
 
-/// By what it was asked anyway. The voting view is its word, too, and outlives the pod that told it.
+/// Infers from existing polls whether the AdminServer responds.
+///
+/// The voting view also comes from the AdminServer, but outlives the pod that reported it, so it counts only if it is newer than every pod.
 fn admin_answers(sights: &[Sight<'_>], told: &Told) -> bool {
     let answered = |sight: &Sight<'_>| {
         let (srvr, mntr) = (sight.member.srvr.as_ref().map(|seen| seen.from), sight.member.mntr.as_ref().map(|seen| seen.from));

@@ -1,4 +1,4 @@
-//! Data that does not outlive its pod, and volumes that are gone as soon as theirs ends: nothing is wrong with them until a pod goes.
+//! Reports data and volumes that will be lost with their pod. They show no symptoms until a pod is deleted.
 
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
@@ -16,7 +16,7 @@ pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Vec<Finding> {
         Some(Finding::VolumeLeaves { myid: member.myid, pod: member.pod.clone(), claim, last })
     };
     let mut found: Vec<Finding> = with_pods().filter_map(leaving).collect();
-    // Where the ensemble's own object says so, that is named already.
+    // If the ensemble's own object declares ephemeral storage, that is already reported.
     let is_declared = observed.troubles.iter().any(|(trouble, _)| matches!(trouble, OwnerTrouble::EphemeralData { .. }));
     let goes = |member: &&menagerie_model::Member| member.storage.lasts() == Some(false) && member.storage.leaving().next().is_none();
     let members: Vec<MyId> = with_pods().filter(goes).map(|member| member.myid).collect();

@@ -1,16 +1,17 @@
-//! Voters that their StatefulSet no longer wants: somebody changed its number, and the configuration still counts them.
+//! Detects voters that remain in the configuration after their StatefulSet was scaled down.
 
 use menagerie_core::observed::{ObservedEnsemble, Told};
 use menagerie_model::{MemberState, ensemble::finding::Finding};
 
 use crate::projection::{Sight, is_pod_of};
 
-/// The findings with that one among them. Where it costs the quorum it stands first, and what only follows from it is not said beside it: waiting does not
-/// help, and neither does any pod by itself.
+/// Adds a finding for orphaned voters, if there are any.
+///
+/// If they cost the quorum, it comes first and replaces its symptoms, because neither waiting nor fixing a single pod helps.
 pub fn named(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told, led: bool, mut found: Vec<Finding>) -> Vec<Finding> {
     let set = observed.stateful_set.as_deref().unwrap_or(&observed.name.name);
     let voters = sights.iter().filter(|sight| sight.member.votes());
-    // One that still has a pod is about to go, or to lose its vote; one that runs elsewhere was never this StatefulSet's.
+    // A voter that still has a pod is about to be removed or lose its vote. One that runs elsewhere never belonged to this StatefulSet.
     let is_unwanted = |sight: &&Sight<'_>| {
         let member = &sight.member;
         let wanted = observed.members.iter().any(|seen| seen.wanted && seen.myid == member.myid);

@@ -1,4 +1,4 @@
-//! The filters of the fleet page, read from the URL's words. A word that no filter knows filters nothing.
+//! The filters of the fleet page, parsed from the query string. Unrecognised values don't filter anything.
 
 use std::sync::Arc;
 
@@ -6,10 +6,10 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Health, ensemble::driver::Dr
 
 use super::Operations;
 
-/// A close name is suggested from this likeness on (Jaro-Winkler, 0 to 1).
+/// The minimum Jaro-Winkler similarity (0 to 1) for suggesting a name.
 const LIKENESS: f64 = 0.75;
 
-/// What a row must have.
+/// The conditions that a row must meet.
 pub struct Filter<'a> {
     words: Vec<String>,
     health: Option<Health>,
@@ -22,7 +22,6 @@ pub struct Filter<'a> {
 }
 
 impl<'a> Filter<'a> {
-    /// Reads the URL's words.
     pub fn read(query: &'a FleetQuery) -> Self {
         Self {
             words: query.q.to_lowercase().split_whitespace().map(str::to_owned).collect(),
@@ -36,7 +35,7 @@ impl<'a> Filter<'a> {
         }
     }
 
-    /// Whether a row passes. What nobody filters by is not looked at: of a thousand rows most are not in the processor's cache.
+    /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a thousand rows aren't in the CPU cache.
     pub fn takes(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
         let named = |wanted: &str, value: &str| wanted.is_empty() || wanted == value;
         self.health.is_none_or(|health| health == status.health)
@@ -49,12 +48,12 @@ impl<'a> Filter<'a> {
             && self.words.iter().all(|word| has_word(status, word))
     }
 
-    /// The same for a page, which counts by health only what nothing explains.
+    /// Returns whether an ensemble matches on the fleet page, whose health filter excludes ensembles in maintenance.
     pub fn shows(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
         (self.health.is_none() || status.underway.is_none()) && self.takes(status, operations)
     }
 
-    /// The name most like what was searched, where one is like it at all.
+    /// Returns the name most similar to the search terms, if any is similar enough.
     pub fn nearest(&self, statuses: &[Arc<EnsembleStatus>]) -> Option<EnsembleName> {
         let likeness = |name: &EnsembleName| {
             let of = |word: &String| {
@@ -71,7 +70,7 @@ impl<'a> Filter<'a> {
     }
 }
 
-/// Whether a lower-case word is part of the name, the namespace, a pod or a node.
+/// Returns whether a lower-case term occurs in the name of the ensemble, its namespace, a pod or a node.
 fn has_word(status: &EnsembleStatus, word: &str) -> bool {
     let has = |text: &str| text.to_lowercase().contains(word);
     has(&status.name.name)

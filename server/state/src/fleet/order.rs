@@ -1,4 +1,4 @@
-//! The order of the fleet's rows. What is not known comes last in either direction, and equals stand in order of name.
+//! Sorts the fleet's rows. Unknown values come last in both directions, and ties are ordered by name.
 
 use std::cmp::Ordering;
 
@@ -7,7 +7,7 @@ use menagerie_model::{
     fleet::{FleetQuery, Sort},
 };
 
-/// Sorts by the column and direction that the URL names.
+/// Sorts by the column and direction in the query.
 pub fn sort(rows: &mut [&EnsembleStatus], query: &FleetQuery) {
     let column = Sort::from_key(&query.sort);
     let down = match query.dir.as_str() {
@@ -39,7 +39,7 @@ fn by_column(column: Sort, down: bool, a: &EnsembleStatus, b: &EnsembleStatus) -
     }
 }
 
-/// What is explained by what is done on purpose stands above those that serve.
+/// Returns the sort key for health. Ensembles in maintenance come just before healthy ones.
 fn weight(status: &EnsembleStatus) -> (Health, bool) {
     if status.underway.is_some() { (Health::Serves, false) } else { (status.health, true) }
 }
@@ -48,7 +48,7 @@ fn turned(order: Ordering, down: bool) -> Ordering {
     if down { order.reverse() } else { order }
 }
 
-/// Part by part at the dots, numbers as numbers: `3.9.4` before `3.10.0`, `3` before `11`.
+/// Compares dot-separated parts, numerically where possible: `3.9.4` before `3.10.0`, and `3` before `11`.
 pub fn by_number_and_word(a: &str, b: &str) -> Ordering {
     let parts =
         |text: &str| -> Vec<(u64, String)> { text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part.to_owned())).collect() };

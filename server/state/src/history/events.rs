@@ -1,4 +1,4 @@
-//! What happened between two states, causes before their effects.
+//! Derives timeline events from two consecutive states.
 
 use menagerie_model::{
     MyId,
@@ -10,7 +10,7 @@ use menagerie_model::{
     },
 };
 
-/// Everything that differs.
+/// Returns an event for each difference between two states, with causes before their effects.
 pub fn between(before: Option<&PastState>, after: &PastState) -> Vec<Event> {
     let mut events = Vec::new();
     events.extend((after.is_first || before.is_none()).then_some(Event::Recording { resumed: before.is_some() }));
@@ -25,7 +25,7 @@ pub fn between(before: Option<&PastState>, after: &PastState) -> Vec<Event> {
     events
 }
 
-/// What only became known, or unknown, has not changed.
+/// Returns both values if they differ. A value that only became known or unknown hasn't changed.
 fn changed<'a, T: PartialEq>(before: &'a Option<T>, after: &'a Option<T>) -> Option<(&'a T, &'a T)> {
     before.as_ref().zip(after.as_ref()).filter(|(before, after)| before != after)
 }
@@ -78,7 +78,7 @@ fn of_findings(before: &[Finding], after: &[Finding]) -> Vec<Event> {
     gone.into_iter().map(|kind| Event::Resolved(kind.into())).chain(new.cloned().map(Event::Found)).collect()
 }
 
-/// A finding that only counts further is the same one.
+/// Returns a key that identifies a finding even when its counters change.
 fn identity(finding: &Finding) -> (&'static str, Vec<MyId>) {
     match finding {
         Finding::MemberLags { myid, .. } | Finding::MemberStaysOut { myid, .. } | Finding::VolumeLeaves { myid, .. } => {

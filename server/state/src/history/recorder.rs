@@ -1,4 +1,4 @@
-//! What is new about one ensemble since it was last looked at.
+//! Detects changes of one ensemble that haven't been recorded yet.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
@@ -14,25 +14,25 @@ use menagerie_model::{
 
 use super::between;
 
-/// What was recorded last.
+/// The last recorded state and Kubernetes events of an ensemble.
 #[derive(Debug)]
 pub struct Recorder {
     state: Option<PastState>,
     has_looked: bool,
-    /// Kubernetes' events, by a hash.
+    /// Hashes of the Kubernetes events.
     events: Vec<u64>,
 }
 
 impl Recorder {
-    /// Goes on where an earlier one ended.
+    /// Creates a recorder that resumes from the last stored state.
     pub const fn after(state: Option<PastState>) -> Self {
         Self { state, has_looked: false, events: Vec::new() }
     }
 
-    /// The state, if it is another one. States keep their order when the clock goes back.
+    /// Returns the current state if it differs from the last one. States keep their order when the clock goes back.
     pub fn new_state(&mut self, status: &EnsembleStatus, observed: &ObservedEnsemble, now: Timestamp) -> Option<PastState> {
         let (before, is_first) = (self.state.as_ref(), !std::mem::replace(&mut self.has_looked, true));
-        // After a clock that was far ahead, the true time counts for more than the order.
+        // If the clock was far ahead, the correct time matters more than the order.
         let earliest = before.map(|before| before.at.plus_ms(1_000)).filter(|earliest| *earliest < now.plus_ms(HOUR));
         let state = PastState {
             at: earliest.map_or(now, |earliest| now.max(earliest)).whole_second(),
@@ -55,7 +55,7 @@ impl Recorder {
         Some(self.state.insert(PastState { is_first, ..state }).clone())
     }
 
-    /// Events that were not there before.
+    /// Returns the Kubernetes events that have appeared since the last call.
     pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
         let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.occurrence());
         let known = std::mem::replace(&mut self.events, status.events.iter().map(hash).collect());

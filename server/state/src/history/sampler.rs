@@ -1,4 +1,4 @@
-//! The numbers of one ensemble, a minute at a time. It polls nobody: it reads what the probes have learnt.
+//! Samples the metrics of one ensemble into one-minute series. It reads existing probe results and never polls.
 
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
@@ -9,17 +9,17 @@ use menagerie_model::{
     timestamp::MINUTE,
 };
 
-/// The minute that is being filled.
+/// A buffer for the current minute.
 #[derive(Debug, Default)]
 pub struct Sampler {
     minute: Option<Series>,
 }
 
 impl Sampler {
-    /// The length of a point.
+    /// The interval between points.
     pub const STEP_MS: i64 = 10_000;
 
-    /// Notes the present, and answers the minute that is over. Answers to `mntr` from before `stale` don't count.
+    /// Samples `status`, and returns the previous minute once it is complete. Ignores `mntr` responses older than `stale_before`.
     pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale: Timestamp) -> Option<Series> {
         let over = self.minute.take_if(|minute| !minute.span().contains(&now));
         let minute = self.minute.get_or_insert_with(|| Series::new(now.floor(MINUTE), MINUTE, Self::STEP_MS));
@@ -34,7 +34,7 @@ impl Sampler {
         over
     }
 
-    /// What there is of the last minute.
+    /// Returns the last, possibly incomplete minute.
     pub fn end(self) -> Option<Series> {
         self.minute
     }

@@ -1,5 +1,5 @@
-//! What changed before a time, the likeliest cause first: what was done before what merely followed, and the recent before the old. It is an order to
-//! read in, and no diagnosis.
+//! Ranks the changes before a given time as possible causes: actions before their consequences, and recent changes before old ones. The
+//! ranking is a reading order, not a diagnosis.
 
 use std::cmp::Reverse;
 
@@ -13,12 +13,12 @@ use menagerie_model::{
 };
 
 const SHOWN: usize = 8;
-/// What is so old counts half, and spikes are looked for within this time.
+/// The age at which an event has half its weight. Also the window that is searched for spikes.
 const RECENT: i64 = 10 * MINUTE;
-/// A spike is so many times the highest value before it.
+/// The minimum ratio of a spike to the highest earlier value.
 const TIMES: u32 = 3;
 
-/// Of the entries, newest first, and the numbers that lead up to `at`.
+/// Returns the likeliest causes among `entries` (newest first) and the spikes in `series`. Both lead up to `at`.
 pub fn suspects(entries: Vec<Entry>, numbers: &Series, at: Timestamp) -> Vec<Entry> {
     let spikes = numbers.lines.iter().filter_map(|line| spike(numbers, line));
     let mut suspects: Vec<Entry> = Vec::new();
@@ -49,7 +49,7 @@ fn weight(event: &Event) -> i64 {
 }
 
 fn spike(numbers: &Series, line: &Line) -> Option<Entry> {
-    // Below this nobody notices it.
+    // Smaller values have no noticeable effect.
     let least = match line.metric {
         Metric::Role | Metric::Heap => return None,
         Metric::Outstanding | Metric::Connections => 30,

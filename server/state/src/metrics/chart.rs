@@ -1,5 +1,5 @@
-//! The chart's rules for Prometheus and its dashboard for Grafana, made from the rules that Menagerie evaluates itself. A test writes both files anew
-//! where they differ, and fails.
+//! Generates the Helm chart's Prometheus rules and Grafana dashboard from the rules that Menagerie evaluates itself. If either file is
+//! stale, the test rewrites it and fails.
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
@@ -19,7 +19,7 @@ const DOWN: &str = r#"      - alert: MenagerieDown
         annotations: {"description":"Do: check its pods. Its other alerts have resolved for lack of data.","summary":"No metrics from Menagerie"}
 "#;
 
-/// Every replica exports everything, so each is a `max` or a `min` over them.
+/// Returns the PromQL for a rule. Every replica exports every series, so each expression aggregates with `max` or `min`.
 fn expression(rule: Rule) -> String {
     let verdict = |health: &str| format!(r#"max by ({ENSEMBLE}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#);
     let out = format!("min by ({ENSEMBLE}) (menagerie_member_serving) == 0");
@@ -85,7 +85,7 @@ fn panel((index, gauge): (usize, Gauge)) -> Value {
     })
 }
 
-/// A line for each variable and each panel.
+/// Renders the dashboard as JSON, with one line per variable and per Grafana panel.
 fn dashboard() -> String {
     let variable = |(name, within): (&str, &str)| {
         let query = format!("label_values(menagerie_ensemble_verdict{{{within}}}, {name})");

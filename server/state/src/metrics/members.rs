@@ -1,10 +1,10 @@
-//! The numbers of each member. They are written as they are read: at 5,000 members a registry would hold 70,000 series between two scrapes.
+//! Per-member metrics, written straight to the output. At 5,000 members, a registry would hold 70,000 series between scrapes.
 
 use std::{fmt::Write, sync::Arc};
 
 use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::gauge::Gauge};
 
-/// The name of a gauge, and what it means.
+/// Returns the metric name and help text of a gauge.
 pub(super) fn named(gauge: Gauge) -> (String, &'static str) {
     let (name, help) = match gauge {
         Gauge::Serving => ("serving", "1 while it serves"),
@@ -28,7 +28,7 @@ pub(super) fn named(gauge: Gauge) -> (String, &'static str) {
     (format!("menagerie_member_{name}"), help)
 }
 
-/// Names of clusters and of Kubernetes' objects hold nothing that would have to be escaped.
+/// Appends the gauges of all members. Names of clusters and Kubernetes objects never need escaping.
 pub(super) fn write(text: &mut String, statuses: &[Arc<EnsembleStatus>], now: Timestamp) -> std::fmt::Result {
     for gauge in Gauge::ALL {
         let (metric, help) = named(gauge);

@@ -1,4 +1,4 @@
-//! What is in memory at the moment of a scrape. Written anew each time, so that an ensemble that is gone leaves nothing behind.
+//! Gauges of the state at the time of a scrape. They are rebuilt each time, so that a deleted ensemble leaves no series behind.
 
 use std::sync::{Arc, PoisonError};
 
@@ -7,14 +7,13 @@ use prometheus_client::{encoding::prometheus_text, metrics::gauge::Gauge, regist
 
 use super::{Gauges, Labels, Metrics, members};
 
-/// What is known now.
+/// The state to export in one scrape.
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
-    /// Every ensemble.
     pub statuses: Vec<Arc<EnsembleStatus>>,
     /// Every configured cluster.
     pub clusters: Vec<ClusterState>,
-    /// Open operations of all replicas; `None` while Postgres does not answer.
+    /// The number of open operations across all replicas, or `None` while Postgres is unavailable.
     pub open_operations: Option<usize>,
     /// The last backup of each ensemble.
     pub backed_up: Vec<LastBackup>,
@@ -22,12 +21,12 @@ pub struct Snapshot {
     pub unreadable_rows: Vec<(&'static str, usize)>,
 }
 
-/// The newest backup of an ensemble that is done.
+/// The latest finished backup of an ensemble.
 #[derive(Clone, Debug)]
 pub struct LastBackup {
     pub ensemble: EnsembleName,
     pub is_complete: bool,
-    /// When the newest complete one began, which may be an earlier one.
+    /// The start time of the latest complete backup, which may be an earlier one.
     pub complete_at: Option<Timestamp>,
 }
 
@@ -95,7 +94,7 @@ impl Present {
                 self.forbidden.get_or_create(&named).set(1);
             }
         }
-        // Not known is not none.
+        // Omit an unknown count instead of reporting zero.
         if let Some(open) = now.open_operations {
             self.open.get_or_create(&[]).set(i64::try_from(open).unwrap_or(i64::MAX));
         }
@@ -109,12 +108,12 @@ fn named(name: &EnsembleName) -> Labels<3> {
 }
 
 impl Metrics {
-    /// Everything in Prometheus' text format 0.0.4.
+    /// Encodes all metrics in the Prometheus text format 0.0.4.
     pub fn exposition(&self, now: &Snapshot, at: Timestamp) -> String {
         let _scraping = self.scraping.lock().unwrap_or_else(PoisonError::into_inner);
         self.present.write(now);
         let mut text = String::new();
-        // Writing into a string does not fail.
+        // Writing to a `String` can't fail.
         let _ = prometheus_text::encode(&mut text, &self.registry).and_then(|()| members::write(&mut text, &now.statuses, at));
         text
     }

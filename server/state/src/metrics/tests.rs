@@ -16,7 +16,7 @@ use crate::ensembles::ensemble;
 
 const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
 
-/// A process that has met everything once.
+/// Returns metrics with one sample in every family.
 fn busy() -> Metrics {
     let metrics = Metrics::default();
     metrics.request("GET", "/ensembles/{cluster}/{namespace}/{name}", 200, Duration::from_millis(7));
@@ -29,7 +29,7 @@ fn busy() -> Metrics {
 
 const AT: Timestamp = Timestamp::from_ms(1_795_442_540_000);
 
-/// An ensemble whose leader has every number.
+/// Returns an ensemble whose leader has a value for every gauge.
 fn orders(health: Health, underway: Option<Underway>) -> Arc<EnsembleStatus> {
     let load = Load { pending_syncs: Some(0), most_fds: Some(1_000), ..Load::default() };
     // With its 400 znodes, the tree takes 1 MiB.
@@ -71,7 +71,7 @@ fn snapshot() -> Snapshot {
     }
 }
 
-/// Name, kind and labels of every exported family.
+/// Returns the name, type and labels of every exported family.
 fn exported(text: &str) -> BTreeMap<String, (String, String)> {
     let types = text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split_once(' '));
     types.map(|(name, kind)| (name.to_owned(), (kind.to_owned(), labels(text, name)))).collect()
@@ -85,7 +85,7 @@ fn labels(text: &str, family: &str) -> String {
     keys.collect::<Vec<_>>().join(", ")
 }
 
-/// The same from the table of the document.
+/// Returns the name, type and labels of every family in the documentation's table.
 fn documented() -> BTreeMap<String, (String, String)> {
     let rows = DOCUMENT.lines().filter(|line| line.starts_with("| `menagerie_"));
     let cells = rows.map(|line| line.split('|').map(|cell| cell.trim().replace('`', "")).collect::<Vec<_>>());

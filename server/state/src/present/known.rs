@@ -1,5 +1,5 @@
-//! The ensembles that are known, and which of what was read of the objects belongs to which. Kubernetes tells of StatefulSets; only the members tell
-//! that several of them are one ensemble.
+//! The known ensembles and the parts that they consist of. Kubernetes only lists StatefulSets. Only the members' configuration shows that
+//! several of them form one ensemble.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -9,24 +9,24 @@ use std::{
 use menagerie_core::observed::{Committed, ObservedEnsemble, Probes, Remembered, Told, join};
 use menagerie_model::{EnsembleName, Timestamp, ensemble::driver::Layout};
 
-/// One ensemble: its objects, its members' answers, and what they said of the whole.
+/// An ensemble's Kubernetes objects, probe results and reported configuration.
 #[derive(Debug)]
 pub struct Known {
     pub observed: Arc<ObservedEnsemble>,
-    /// What it was put together from, the part first whose name it has; empty where it is one.
+    /// The merged parts, starting with the one that gives the ensemble its name. Empty if there is only one part.
     parts: Vec<Arc<ObservedEnsemble>>,
     pub probes: Probes,
     pub told: Told,
     pub silent_since: Option<Timestamp>,
 }
 
-/// All of them.
+/// All known ensembles.
 #[derive(Debug, Default)]
 pub struct Ensembles {
     by_name: HashMap<EnsembleName, Known>,
-    /// Parts of an ensemble that has another name.
+    /// The ensemble of each part whose name differs from the ensemble's.
     part_of: HashMap<EnsembleName, EnsembleName>,
-    /// Who belonged to ensembles before this panel started.
+    /// Configurations that were reported before this replica started.
     remembered: Vec<Remembered>,
 }
 
@@ -35,7 +35,7 @@ impl Known {
         Self { observed, parts: Vec::new(), probes: Probes::new(), told: Told::default(), silent_since }
     }
 
-    /// A part that was read again.
+    /// Replaces a part with its latest objects.
     fn renew(&mut self, mut part: ObservedEnsemble) {
         let before = self.parts.iter().find(|known| known.name == part.name).unwrap_or(&self.observed);
         keep_since(&mut part, before);
@@ -64,14 +64,12 @@ impl Known {
         self.observed.name.name.clone()
     }
 
-    /// What it consists of.
     fn into_parts(self) -> (Vec<Arc<ObservedEnsemble>>, Probes) {
         (if self.parts.is_empty() { vec![self.observed] } else { self.parts }, self.probes)
     }
 }
 
 impl Ensembles {
-    /// One ensemble.
     pub fn get(&self, name: &EnsembleName) -> Option<&Known> {
         self.by_name.get(name)
     }
@@ -88,12 +86,12 @@ impl Ensembles {
         self.by_name.values()
     }
 
-    /// The ensemble that this is a part of, where it has another name.
+    /// Returns the ensemble that a part belongs to, if their names differ.
     pub fn whole_of(&self, part: &EnsembleName) -> Option<&EnsembleName> {
         self.part_of.get(part)
     }
 
-    /// What was read of a cluster's objects under that name. Tells the name of the ensemble.
+    /// Inserts or updates a part's objects. Returns the name of its ensemble.
     pub fn observe(&mut self, observed: ObservedEnsemble, silent_since: Option<Timestamp>) -> EnsembleName {
         let name = self.part_of.get(&observed.name).unwrap_or(&observed.name).clone();
         match self.by_name.get_mut(&name) {
@@ -108,7 +106,8 @@ impl Ensembles {
         name
     }
 
-    /// Objects that are gone. What is left of an ensemble goes on by itself, until its members tell again who belongs to it.
+    /// Removes a part and returns the affected names. The remaining parts become separate ensembles until a member reports the
+    /// configuration again.
     pub fn forget(&mut self, name: &EnsembleName) -> Vec<EnsembleName> {
         let whole = self.part_of.get(name).unwrap_or(name).clone();
         let Some(known) = self.by_name.remove(&whole) else { return Vec::new() };
@@ -121,13 +120,13 @@ impl Ensembles {
         changed
     }
 
-    /// Names in that cluster of which nothing was read any more.
+    /// Returns the known parts in `cluster` that aren't in `existing`.
     pub fn missing(&self, cluster: &str, there: &HashSet<EnsembleName>) -> Vec<EnsembleName> {
         let whole = self.by_name.values().flat_map(|known| known.parts.iter().chain(known.parts.is_empty().then_some(&known.observed)));
         whole.map(|part| &part.name).filter(|name| name.cluster == cluster && !there.contains(name)).cloned().collect()
     }
 
-    /// The committed configuration of an ensemble, as a member told it: its servers are the ensemble. Tells every name that changed.
+    /// Regroups parts so that the ensemble consists of the servers in a reported committed configuration. Returns the affected names.
     pub fn configure(&mut self, name: &EnsembleName, config: Committed) -> Vec<EnsembleName> {
         let Some(mut known) = self.by_name.remove(name) else { return Vec::new() };
         let mut changed = vec![name.clone()];
@@ -157,7 +156,7 @@ impl Ensembles {
             parts.extend(more);
             probes.extend(answers);
         }
-        // Who is not named in it any more is on its own again.
+        // Parts that are no longer listed become separate ensembles.
         let (mut parts, others): (Vec<_>, Vec<_>) = parts.into_iter().partition(|part| join::is_named(part, &config));
         parts.iter_mut().for_each(|part| join::identify(part, &config));
         join::arrange(&mut parts);
@@ -173,12 +172,12 @@ impl Ensembles {
         changed
     }
 
-    /// Takes over what was kept by an earlier panel.
     pub fn remember(&mut self, remembered: Vec<Remembered>) {
         self.remembered = remembered;
     }
 
-    /// Puts ensembles of a cluster together, or of all, by what their members said before this panel started, where they have said nothing since.
+    /// Applies the stored configurations to the ensembles of one cluster, or of all. Skips ensembles whose members have reported a
+    /// configuration since.
     pub fn remind(&mut self, cluster: Option<&str>) -> Vec<EnsembleName> {
         let is_due = |remembered: &&Remembered| {
             let known = self.by_name.get(&remembered.name).filter(|known| known.observed.uid == remembered.uid);
@@ -205,10 +204,10 @@ impl Ensembles {
     }
 }
 
-/// A trouble that was there before has lasted since then.
+/// Copies state that the objects don't contain from the previous observation, such as the start time of an ongoing operator problem.
 fn keep_since(observed: &mut ObservedEnsemble, before: &ObservedEnsemble) {
     observed.default_opens = before.default_opens;
-    // Of ensembles of ours it stands in a ConfigMap, which is read apart from the objects.
+    // For ensembles created by Menagerie this comes from a ConfigMap, which is read separately.
     if observed.layout == Layout::Menagerie && observed.uid == before.uid {
         observed.startup.copies_open = before.startup.copies_open;
     }

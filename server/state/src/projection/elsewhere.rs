@@ -1,14 +1,14 @@
-//! Voters that run where nobody here looks. Their leader knows how they are, where it is one of those that are seen.
+//! Voters that run outside the observed workloads. If the leader is an observed member, it reports their state.
 
 use menagerie_core::observed::Told;
 use menagerie_model::{MemberState, Timestamp, ensemble::finding::Finding};
 
 use super::Sight;
 
-/// What the leader told of its followers stands for so long, in milliseconds: it is asked every quarter of a minute.
+/// How long the leader's follower count stays valid. It is polled every 15 s.
 const FRESH_MS: i64 = 45_000;
 
-/// Calls those followers that the leader has in step, where it has all of them.
+/// Marks the external voters as followers if the leader's count of synced followers covers all of them.
 pub fn fill(sights: &mut [Sight<'_>], leader: Option<usize>, now: Timestamp) {
     let Some(leader) = leader.map(|leader| &sights[leader]) else { return };
     let told = leader.memory.mntr.as_ref().filter(|told| told.at.plus_ms(FRESH_MS) > now);
@@ -20,13 +20,13 @@ pub fn fill(sights: &mut [Sight<'_>], leader: Option<usize>, now: Timestamp) {
     }
 }
 
-/// One without a pod that is not said to be down.
+/// Returns whether the member is a voter that has no pod and isn't known to be down.
 fn is_elsewhere(sight: &Sight<'_>) -> bool {
     let member = &sight.member;
     member.votes() && member.facts.is_none() && matches!(member.state, MemberState::Unknown | MemberState::Follower)
 }
 
-/// Who they are, once for all.
+/// Returns a single finding that lists all external voters.
 pub fn named(sights: &[Sight<'_>], told: &Told) -> Option<Finding> {
     let elsewhere = || sights.iter().filter(|sight| is_elsewhere(sight)).map(|sight| &sight.member);
     let hosts: Vec<String> = elsewhere().filter_map(|member| told.host(member.myid).map(str::to_owned)).collect();

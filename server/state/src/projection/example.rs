@@ -1,4 +1,4 @@
-//! Ensembles for the tests of the fold, built in the words of the product: `ensemble("orders").voters(3).leader(2).down(3)`.
+//! A builder of ensembles for projection tests: `ensemble("orders").voters(3).leader(2).down(3)`.
 
 use menagerie_core::observed::{Answer, Committed, LastWords, Mode, ObservedEnsemble, ObservedMember, Probes, Startup, Told};
 use menagerie_model::{
@@ -91,12 +91,12 @@ impl Example {
         self
     }
 
-    /// What was read of its objects.
+    /// Returns the observed Kubernetes objects.
     pub fn observed(self) -> ObservedEnsemble {
         self.observed
     }
 
-    /// That many members of the StatefulSet, every one following, none leading.
+    /// Adds `count` members to the StatefulSet, all of them followers.
     pub fn voters(mut self, count: u16) -> Self {
         self.observed.replicas = count;
         for myid in 1..=count as u8 {
@@ -105,7 +105,7 @@ impl Example {
         self
     }
 
-    /// One more pod than the StatefulSet wants.
+    /// Adds a pod beyond the StatefulSet's replica count.
     pub fn beyond(self, myid: MyId) -> Self {
         self.member(myid, false)
     }
@@ -172,7 +172,7 @@ impl Example {
         self.answers(myid, Answer::NoWay("no route to host".into()))
     }
 
-    /// Without a pod.
+    /// Removes the member's pod.
     pub fn down(mut self, myid: MyId) -> Self {
         self.place(myid).facts = None;
         self
@@ -190,14 +190,14 @@ impl Example {
         self.says(myid, Mode::Observer)
     }
 
-    /// The committed configuration as it was read just now: the voters' hosts, from voter 1 on.
+    /// Sets a committed configuration that was just read. `hosts` are the voters, starting at ID 1.
     pub fn configured(mut self, hosts: &[&str], votes: Votes) -> Self {
         let voters = (1..).zip(hosts).map(|(myid, host)| (myid, (*host).to_owned())).collect();
         self.config = Some(Committed { at: self.now, voters, observers: vec![], votes });
         self
     }
 
-    /// So much before what was told as the voting view.
+    /// Makes the committed configuration `ms` older, so that it predates the voting view.
     pub fn read_before(mut self, ms: i64) -> Self {
         self.config = self.config.map(|config| Committed { at: config.at.plus_ms(-ms), ..config });
         self
@@ -207,14 +207,13 @@ impl Example {
         self.mntr(myid, Mntr { digest_mismatches: Some(transactions), ..Mntr::default() }, Source::Mntr)
     }
 
-    /// What the member told beside `srvr`, and by whom.
+    /// Records a member's `mntr` values and their source.
     pub fn mntr(mut self, myid: MyId, value: Mntr, from: Source) -> Self {
         let (pod, at) = (self.pod(myid), self.now);
         self.probes.entry(pod).or_default().told(Seen { value, at, from });
         self
     }
 
-    /// Whose objects say this of how its servers are started.
     pub fn surveyed(mut self, myid: MyId, survey: Survey) -> Self {
         self.probes.entry(self.pod(myid)).or_default().survey = survey;
         self
@@ -225,7 +224,7 @@ impl Example {
         self
     }
 
-    /// What was told as the voting view.
+    /// Sets the reported voting view.
     pub fn voting_view(mut self, view: &[MyId]) -> Self {
         self.view = Some(view.to_vec());
         self
@@ -238,7 +237,7 @@ impl Example {
         self
     }
 
-    /// Changes the member's last `srvr` and where it stood at that moment.
+    /// Edits the member's last `srvr` response, and updates its zxid history to match.
     pub fn srvr(mut self, myid: MyId, change: impl FnOnce(&mut Srvr)) -> Self {
         let pod = self.pod(myid);
         let memory = self.probes.get_mut(&pod).unwrap();
@@ -254,14 +253,14 @@ impl Example {
         self
     }
 
-    /// What the member's log said, read just now.
+    /// Sets the member's crash log, as if it was just read.
     pub fn logged(mut self, myid: MyId, words: LastWords) -> Self {
         let (pod, now) = (self.pod(myid), self.now);
         self.probes.entry(pod).or_default().last_words = Some((now, words));
         self
     }
 
-    /// The member's volume, and the name by which the others know its pod.
+    /// Gives the member a volume, a pod IP and the host name that its peers use.
     pub fn placed(mut self, myid: MyId, claim: &str, ip: &str) -> Self {
         let pod = self.pod(myid);
         let place = self.place(myid);
@@ -280,13 +279,12 @@ impl Example {
         self
     }
 
-    /// Settings written at noon; the members started an hour before.
     pub fn service_shared(mut self, service: &str, with: &str) -> Self {
         self.observed.shared_services.push((service.into(), with.into()));
         self
     }
 
-    /// Of this panel, and nowhere noted that it has served.
+    /// Makes this an ensemble created by Menagerie that isn't marked as having served.
     pub fn unnoted(mut self) -> Self {
         self.observed.formed = Some(false);
         self
@@ -314,13 +312,13 @@ impl Example {
         self
     }
 
-    /// Stopped by nobody's order.
+    /// Removes the record that the ensemble was stopped on purpose.
     pub fn unasked(mut self) -> Self {
         self.observed.stopped = None;
         self
     }
 
-    /// The same ensemble so much later, remembering its status of now.
+    /// Advances the clock by `ms`. The current status becomes the previous one.
     pub fn later(mut self, ms: i64) -> Self {
         self.previous = Some(self.status());
         self.now = self.now.plus_ms(ms);
@@ -331,7 +329,7 @@ impl Example {
         project(&self.observed, &self.probes, &self.told(), self.previous.as_ref(), self.silent_since, self.now)
     }
 
-    /// What is done to it on purpose, where that explains its health, while an operation holds it or none.
+    /// Returns the maintenance that explains the ensemble's health, given its open operation, if any.
     pub fn underway(&self, held: Option<(ActionKind, OperationState)>) -> Option<Underway> {
         let held = held.map(|(action, state)| self.operation(action, state));
         underway::of(&self.status(), &self.observed, &self.told(), held.as_ref(), self.now)
@@ -352,7 +350,6 @@ impl Example {
         }
     }
 
-    /// So long ago.
     pub fn created(mut self, ms_ago: i64) -> Self {
         self.observed.created_at = Some(self.now.plus_ms(-ms_ago));
         self

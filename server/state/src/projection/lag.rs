@@ -1,14 +1,16 @@
-//! Lag without false alarms. Answers come at different moments, and a busy leader runs ahead between two of them: a member lags when it still
-//! lacks what the leader had some seconds before the member answered.
+//! Computes replication lag without false alarms.
+//!
+//! Responses arrive at different times, and a busy leader moves ahead between them. A member therefore lags only if it is missing
+//! transactions that the leader had several seconds before the member responded.
 
 use menagerie_model::{MemberState, Timestamp, Zxid};
 
 use super::Sight;
 
-/// What a follower may lack without lagging: the leader's transactions of the last so many milliseconds.
+/// The age below which missing transactions don't count as lag.
 const GRACE_MS: i64 = 5_000;
 
-/// Fills in how far each serving member is behind. Without a leader, or across epochs, nothing can be said.
+/// Fills in how far each serving member is behind. The lag is unknown without a leader or across epochs.
 pub fn fill(sights: &mut [Sight<'_>], leader: Option<usize>) {
     let Some(leader) = leader else { return };
     let led = sights[leader].memory;

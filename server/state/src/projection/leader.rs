@@ -1,29 +1,28 @@
-//! Who leads, when one says so, two do, or none that is seen.
+//! Determines the leader when one, two or none of the observed members claim to lead.
 
 use menagerie_model::{EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding};
 
 use super::Sight;
 
-/// A member that lost its leader notices within `syncLimit` ticks, which is 20 s at most with the usual settings. One that follows for longer, in
-/// milliseconds, follows somebody.
+/// How long a member may keep following a lost leader. It notices the loss within `syncLimit` ticks, at most 20 s with the usual settings.
+/// A member that follows for longer has a leader.
 const NOTICES_MS: i64 = 30_000;
 
-/// The index of the voter that leads; of two that say so the one of the later epoch, for the other was deposed and has not noticed.
+/// Returns the index of the leader. If two voters claim to lead, the later epoch wins, because the other was deposed and hasn't noticed.
 pub fn of(sights: &[Sight<'_>]) -> Option<usize> {
     let epoch = |sight: &Sight<'_>| sight.member.srvr.as_ref().map_or(0, |seen| seen.value.zxid.epoch());
     let leads = |sight: &Sight<'_>| sight.member.votes() && claims(sight);
     sights.iter().enumerate().filter(|(_, sight)| leads(sight)).max_by_key(|(_, sight)| epoch(sight)).map(|(index, _)| index)
 }
 
-/// Whether the member says that it leads.
 pub fn claims(sight: &Sight<'_>) -> bool {
     matches!(sight.member.state, MemberState::Leader | MemberState::Standalone)
 }
 
-/// Whether members follow a leader that does not show itself: it runs elsewhere, or does not let itself be asked. Only who has a quorum is followed.
+/// Returns whether members follow a leader that runs elsewhere or can't be polled. Only a leader with a quorum has followers.
 pub fn is_followed_unseen(sights: &[Sight<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) -> bool {
     let follows = |sight: &Sight<'_>| matches!(sight.member.state, MemberState::Follower | MemberState::Observer);
-    // Without a pod nobody leads.
+    // A member whose pod is gone can't be the leader.
     let gone = |sight: &Sight<'_>| matches!(sight.member.state, MemberState::Down | MemberState::Stopped);
     let could_lead = |sight: &Sight<'_>| sight.member.votes() && !follows(sight) && !gone(sight);
     let elsewhere = sights.iter().any(|sight| could_lead(sight) && sight.member.facts.is_none());

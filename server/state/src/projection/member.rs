@@ -1,4 +1,4 @@
-//! One member's state: its own answer first, its pod second. A pod that is Ready says nothing about serving.
+//! Derives a member's state from its own response first, and from its pod second. A Ready pod isn't necessarily serving.
 
 use menagerie_core::observed::{Answer, Mode, ObservedMember, ProbeMemory};
 use menagerie_model::{
@@ -11,19 +11,19 @@ use menagerie_model::{
     },
 };
 
-/// A pod that never answered is starting for this long, in milliseconds: a server with much data loads its snapshot first.
+/// How long a pod that has never responded counts as starting. A server with a lot of data first has to load its snapshot.
 const STARTING_MS: i64 = 60_000;
 
-/// A server that cannot keep up with the quorum closes its port between two tries, about once a second (3.9.4, full volume). For this long after
-/// it said that it does not serve, in milliseconds, a refused or unanswered connection says the same.
+/// How long after a "not serving" response a refused or unanswered connection still means "not serving". A server that can't keep up with
+/// the quorum closes its port between attempts, about once a second (seen on 3.9.4 with a full volume).
 const BETWEEN_TRIES_MS: i64 = 30_000;
 
-/// An answer that nothing has put in doubt stands for this long, in milliseconds, when the next question is late. That is no fault of the member's.
+/// How long an uncontradicted response stays valid when the next poll is late, which isn't the member's fault.
 const UNASKED_MS: i64 = 60_000;
 
-/// The member without votes, "since", lag and cell, which need the others.
+/// Builds a member's status. Its vote, `since`, lag and displayed state depend on the other members and are filled in later.
 pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, heap_mb: Option<u32>, now: Timestamp) -> Member {
-    // Without a pod the last answers are still shown with their age; those of another pod of the same name are not this one's.
+    // Without a pod, the last responses are still shown with their age. Responses from an earlier pod of the same name are ignored.
     let uid = observed.facts.as_ref().map(|facts| facts.uid.as_str());
     let memory = memory.filter(|memory| uid.is_none() || memory.pod_uid.as_deref() == uid);
     let conf = memory.and_then(|memory| memory.conf.as_ref());
@@ -45,7 +45,7 @@ pub fn fold(observed: &ObservedMember, memory: Option<&ProbeMemory>, heap_mb: Op
     }
 }
 
-/// A voter of the voting view that the StatefulSet has no place for.
+/// Returns a placeholder for a voter that is in the voting view but not in the StatefulSet.
 pub fn absent(myid: MyId, ensemble: &str) -> Member {
     Member {
         myid,
@@ -64,8 +64,10 @@ pub fn absent(myid: MyId, ensemble: &str) -> Member {
     }
 }
 
-/// How the member is drawn. One that is up without serving looks for a leader where there is none, and catches up where there is one. One whose pod is
-/// ending is on its way to a new start, although it still answers.
+/// Returns the state to display for a member.
+///
+/// A member that is up but not serving is electing if there is no leader, and syncing otherwise. A member with a terminating pod shows as
+/// syncing although it still responds, because it is about to restart.
 pub fn cell(member: &Member, led: bool) -> Cell {
     match member.state {
         state if state.serves() && !member.serves_on() => Cell::Syncing,
@@ -80,7 +82,7 @@ pub fn cell(member: &Member, led: bool) -> Cell {
     }
 }
 
-/// Why a member is down, as far as Kubernetes says.
+/// Returns why a member is down, according to Kubernetes.
 pub fn cause(facts: Option<&PodFacts>) -> DownCause {
     let Some(facts) = facts else { return DownCause::PodMissing };
     let (reason, message) = (facts.reason.clone(), facts.message.clone());
@@ -114,12 +116,13 @@ fn state(observed: &ObservedMember, memory: Option<&ProbeMemory>, now: Timestamp
     }
 }
 
-/// The newest answer, while it stands for the present.
+/// Returns the latest response, unless it has expired.
 fn newest(memory: &ProbeMemory, now: Timestamp) -> Option<&Answer> {
     memory.last.as_ref().filter(|(at, _)| at.plus_ms(memory.patience_ms) > now).map(|(_, answer)| answer)
 }
 
-/// One missed answer of a pod that Kubernetes still calls ready does not make its last good answer old: a busy machine misses some.
+/// Returns the state from the last good response, if that is recent. One missed poll of a Ready pod doesn't invalidate it, because a busy
+/// machine misses some.
 fn served_just_now(memory: &ProbeMemory, now: Timestamp) -> Option<MemberState> {
     let stands_ms = if memory.is_undoubted { memory.patience_ms.max(UNASKED_MS) } else { memory.patience_ms };
     let seen = memory.srvr.as_ref().filter(|seen| seen.at.plus_ms(stands_ms) > now)?;

@@ -51,7 +51,7 @@ fn what_rests_on_purpose_is_not_called_lost() {
     assert_eq!((rests.health, rests.quorum.voters), (Health::Stopped, 3));
     assert_eq!(rests.findings, [Finding::Stopped { members: 3, since: None, by: Some("mei".into()) }]);
     assert_eq!(rests.strip.voters, [Cell::Stopped; 3]);
-    // Its members' places without such an order are an accident.
+    // Without the stop marker, the same missing pods are an outage.
     let lost = three().stopped().unasked().down(1).down(2).down(3);
     assert_eq!(lost.status().health, Health::NoQuorum);
 }
@@ -322,7 +322,7 @@ fn a_member_that_has_joined_is_not_taken_for_electing_when_it_falls_silent() {
 
 const HERE: [&str; 5] = ["orders-0.nodes", "orders-1.nodes", "orders-2.nodes", "orders-3.nodes", "orders-4.nodes"];
 
-/// Voter 1 has five of seven votes.
+/// Gives voter 1 five of seven votes.
 fn heavy() -> Votes {
     Votes::weighed(vec![vec![(1, 5), (2, 1), (3, 1)]])
 }
@@ -500,7 +500,7 @@ fn a_name_that_does_not_lead_to_a_running_member_is_named_after_a_minute() {
     let old = long.clone().logged(3, looks_for(2, "orders-1.nodes", Some("10.0.0.9"))).status().findings;
     let (host, address) = ("orders-1.nodes".into(), "10.0.0.9".into());
     assert_eq!(old[0], faulty(&[3], ServerFault::AddressOutdated { myid: 2, host, address }));
-    // A Service has an address of its own, and a member without a pod cannot be reached by any.
+    // A Service has its own IP address, and a member without a pod is unreachable at any address.
     assert!(
         !long
             .clone()

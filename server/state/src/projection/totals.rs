@@ -1,26 +1,26 @@
-//! What the members come to together: the quorum and its strip, clients, version, and figures that one member tells for all.
+//! Aggregates over members: the quorum, the client count, the version, and values that one member reports for the whole ensemble.
 
 use menagerie_model::{Member, MemberState, MyId, Quorum, Votes};
 
 use super::Sight;
 
-/// The leader's figure, else the largest of those that answer.
+/// Returns the leader's value, or else the largest among the members that respond.
 pub fn told(sights: &[Sight<'_>], leader: Option<usize>, figure: impl Fn(&Sight<'_>) -> Option<u64>) -> Option<u64> {
     leader.and_then(|index| figure(&sights[index])).or_else(|| sights.iter().filter_map(&figure).max())
 }
 
-/// What the voters come to together.
+/// Totals over the voters.
 pub struct Standing {
-    /// Voters, and how many of them serve and go on.
+    /// The number of voters, and how many of them are serving and not terminating.
     pub quorum: Quorum,
-    /// Whether one of them leads, or is followed by the others and not seen.
+    /// Whether an observed voter is the leader.
     pub led: bool,
     pub led_unseen: bool,
-    /// Whether those that answer now hold a quorum, those among them whose pods are ending.
+    /// Whether the serving voters form a quorum, including those whose pods are terminating.
     pub holds: bool,
-    /// Whether they might hold one, with those that could not be asked.
+    /// Whether they might form a quorum together with the voters that couldn't be polled.
     pub may_hold: bool,
-    /// How many more may be lost, whichever they are.
+    /// How many more voters may fail, in the worst case.
     pub survives: Option<u16>,
 }
 
@@ -45,19 +45,19 @@ impl Standing {
     }
 }
 
-/// Clients of all members that answer.
+/// Sums the clients of all members that respond.
 pub fn clients(sights: &[Sight<'_>]) -> Option<u32> {
     let counts: Vec<u32> = sights.iter().filter_map(|sight| sight.member.clients()).collect();
     (!counts.is_empty()).then(|| counts.iter().sum())
 }
 
-/// The leader's version, else that of any member that ever answered, else what the image is called.
+/// Returns the leader's version, or else that of any member that has ever responded, or else the one in the image tag.
 pub fn version(sights: &[Sight<'_>], leader: Option<usize>, image: Option<&str>) -> Option<String> {
     let of = |sight: &Sight<'_>| sight.member.srvr.as_ref().map(|seen| seen.value.version.clone());
     leader.and_then(|index| of(&sights[index])).or_else(|| sights.iter().find_map(of)).or_else(|| image.and_then(tag))
 }
 
-/// The version in an image's tag: `registry:5000/zookeeper:3.9.4-jre-17@sha256:…` is `3.9.4`.
+/// Extracts the version from an image tag: `registry:5000/zookeeper:3.9.4-jre-17@sha256:…` gives `3.9.4`.
 fn tag(image: &str) -> Option<String> {
     let name = image.rsplit('/').next()?.split('@').next()?;
     let tag = name.split_once(':')?.1.split('-').next()?;

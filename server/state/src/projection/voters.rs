@@ -1,25 +1,26 @@
-//! Who votes, and how much each counts: the committed configuration or the voting view, whichever was told last, else as many as the running
-//! configuration has by a member's `mntr`, else as many as Kubernetes wants. Who is not seen is down, and never absent from the sum.
+//! Determines the voters and their weights.
+//!
+//! The source is the committed configuration or the voting view, whichever is newer. The fallbacks are the voter count from a member's
+//! `mntr`, then the replica count. A voter that isn't observed is counted as not serving, never omitted.
 
 use menagerie_core::observed::{ObservedEnsemble, ProbeMemory, Told};
 use menagerie_model::{Member, MemberState, MyId, Timestamp, Votes, ensemble::member::PeerType};
 
 use super::{Sight, member};
 
-/// Who votes.
+/// The voters of an ensemble.
 pub struct Voters {
     ids: Vec<MyId>,
-    /// How much each counts, where that is not the same.
+    /// The voters' weights, unless they are all equal.
     pub weights: Option<Votes>,
 }
 
 impl Voters {
-    /// The voters of an ensemble.
     pub fn of(observed: &ObservedEnsemble, sights: &[Sight<'_>], told: &Told) -> Self {
         let equal = |ids| Self { ids, weights: None };
         let view = told.view.as_ref().filter(|(_, view)| !view.is_empty());
         match (&told.config, view) {
-            // Another view than was read: somebody has changed it since, and it will be read anew.
+            // The configuration has changed since it was read, and will be read again.
             (Some(config), Some((at, view))) if *at > config.at && !same(view, &config.voters) => equal(view.clone()),
             (Some(config), _) => Self {
                 ids: config.voters.iter().map(|(myid, _)| *myid).collect(),
@@ -30,7 +31,7 @@ impl Voters {
         }
     }
 
-    /// Gives each its vote. A voter that its StatefulSets have no place for is one that they no longer want, or it runs elsewhere.
+    /// Sets each member's peer type, and adds the voters that no StatefulSet contains. Those were removed by a scale-down or run elsewhere.
     pub fn give<'a>(&self, sights: &mut Vec<Sight<'a>>, observed: &ObservedEnsemble, told: &Told, nothing: &'a ProbeMemory) {
         for sight in sights.iter_mut() {
             sight.member.peer_type = if self.ids.contains(&sight.member.myid) { PeerType::Participant } else { PeerType::Observer };
@@ -52,13 +53,13 @@ fn absent(myid: MyId, observed: &ObservedEnsemble, told: &Told) -> Member {
     }
 }
 
-/// Whether the host is a pod of this StatefulSet, by its name.
+/// Returns whether the host name belongs to a pod of this StatefulSet.
 pub fn is_pod_of(set: &str, host: &str) -> bool {
     let name = host.split('.').next().unwrap_or_default();
     name.strip_prefix(set).and_then(|rest| rest.strip_prefix('-')).is_some_and(is_number)
 }
 
-/// The first part of a host name that no pod of this StatefulSet has. An address says nothing.
+/// Returns the first label of a host name, unless the host is a pod of this StatefulSet or an IP address.
 fn elsewhere<'a>(host: &'a str, set: &str) -> Option<&'a str> {
     let name = host.split('.').next().filter(|name| !name.is_empty() && !is_number(name))?;
     (!is_pod_of(set, host)).then_some(name)
@@ -72,7 +73,7 @@ fn same(view: &[MyId], voters: &[(MyId, String)]) -> bool {
     view.len() == voters.len() && voters.iter().all(|(myid, _)| view.contains(myid))
 }
 
-/// By numbers alone, where nobody tells who they are.
+/// Infers the voters' IDs from counts, when no member reports them.
 fn counted(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Vec<MyId> {
     let participants = observed.members.iter().filter(|member| member.peer_type == PeerType::Participant);
     match quorum_size(sights).map(usize::from) {
@@ -82,23 +83,25 @@ fn counted(observed: &ObservedEnsemble, sights: &[Sight<'_>]) -> Vec<MyId> {
             ids.extend(unseen.take(size.saturating_sub(ids.len())));
             ids
         }
-        // It was scaled down before anybody could be asked.
+        // The ensemble was scaled down before any member could be polled.
         None if is_scaled_below_list(observed) && !sights.iter().any(|sight| sight.member.state.serves()) => {
             observed.startup.listed_voters.clone()
         }
-        // Of an ensemble that is stopped all are meant to come back.
+        // All members of a stopped ensemble are expected to come back.
         None => participants.filter(|member| member.wanted || observed.replicas == 0).map(|member| member.myid).collect(),
     }
 }
 
-/// IDs that don't follow the ordinals can't be matched with pods.
+/// Returns whether the startup configuration lists more voters than there are replicas. False if the IDs don't follow the ordinals, because
+/// they can't be matched with pods then.
 fn is_scaled_below_list(observed: &ObservedEnsemble) -> bool {
     let listed = &observed.startup.listed_voters;
     let participants = || observed.members.iter().filter(|member| member.wanted && member.peer_type == PeerType::Participant);
     observed.replicas > 0 && listed.len() > participants().count() && participants().all(|member| listed.contains(&member.myid))
 }
 
-/// `quorum_size` is the number of voters in the running configuration (3.6 on): the leader's word, else that of whoever answered last.
+/// Returns `quorum_size`, the number of voters in the running configuration (3.6 and later). Prefers the leader's value, then that of the
+/// member that responded last.
 fn quorum_size(sights: &[Sight<'_>]) -> Option<u16> {
     let weight = |sight: &Sight<'_>| {
         let leads = matches!(sight.member.state, MemberState::Leader | MemberState::Standalone);

@@ -1,4 +1,4 @@
-//! The book as it stands in Postgres.
+//! Loads the access cache from Postgres.
 
 use std::collections::HashMap;
 
@@ -10,15 +10,16 @@ use super::{binding, role_table};
 use crate::{Result, Store, error::ask};
 
 impl Store {
-    /// The revision: it moves with every change of what anybody may do.
+    /// Returns the access revision, which increases with every change to permissions.
     pub async fn access_revision(&self) -> Result<i64> {
         let revision = sqlx::query_scalar!("select revision from access_revision");
         ask("read the revision of access", revision.fetch_one(&self.pool)).await
     }
 
-    /// The whole book. The revision is read first: what changes meanwhile moves it, and the book is read again.
+    /// Loads all enabled accounts with their bindings, and all active tokens. The revision is read first, so a concurrent change causes
+    /// another load.
     ///
-    /// Rows that can't be read are left out, and so grant nothing. An error would keep the previous book in use, with all that was revoked since.
+    /// Unreadable rows are skipped and so grant nothing. An error would keep the previous cache in use, including everything revoked since.
     pub async fn read_book(&self, now: Timestamp) -> Result<Book> {
         let revision = self.access_revision().await?;
         let mut accounts = self.book_accounts().await?;

@@ -1,4 +1,5 @@
-//! Changes: done and recorded in one transaction, or neither. One at a time, so that two cannot each take the other's last administrator.
+//! Applies and audits each access change in one transaction. Changes are serialised, so that two concurrent ones can't remove the last two
+//! administrators.
 
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
@@ -7,7 +8,7 @@ use super::{AccessChange, Changed};
 use crate::{AuditIntent, Result, Store, audit::append_done, error::ask};
 
 impl Store {
-    /// Does a change together with its audit rows. Whatever is not done leaves nothing behind.
+    /// Applies a change and writes its audit rows. Any outcome other than `Done` rolls back.
     pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<Changed> {
         ask("change who may do what", async {
             let mut tx = self.begin().await?;
@@ -92,7 +93,7 @@ async fn end_sessions(tx: &mut PgConnection, account: Uuid) -> sqlx::Result<()> 
     sqlx::query!("delete from web_session where account = $1", account).execute(tx).await.map(drop)
 }
 
-/// Whether somebody is left who may do everything and signs in by a password: the company's sign-in may be what is broken.
+/// Returns whether an enabled global administrator with a password remains. OIDC users don't count, because OIDC itself may be broken.
 async fn has_admin(tx: &mut PgConnection) -> sqlx::Result<bool> {
     sqlx::query_scalar!(
         r#"select exists(

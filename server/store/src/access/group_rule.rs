@@ -1,4 +1,4 @@
-//! Rules for groups of the company's sign-in, and who came in that way.
+//! Rules for OIDC groups, and the users who have signed in through OIDC.
 
 use menagerie_model::access::{AccountId, CompanyPerson, GroupRule, GroupRuleId};
 use sqlx::types::Uuid;
@@ -6,11 +6,11 @@ use sqlx::types::Uuid;
 use super::binding;
 use crate::{Result, Store, error::ask, storable};
 
-/// People on the page: the last ones. Whoever looks for somebody else types a part of their name, or a group.
+/// The number of most recently seen users to list. Others are found by searching for a name or group.
 const PAGE: i64 = 50;
 
 impl Store {
-    /// Every rule, by group.
+    /// Lists all rules, sorted by group.
     pub async fn group_rules(&self) -> Result<Vec<GroupRule>> {
         self.select_group_rules(None).await
     }
@@ -40,7 +40,7 @@ impl Store {
         read.collect()
     }
 
-    /// Who came in by the company's sign-in, the last ones first, and how many match.
+    /// Lists the OIDC users whose name or groups match `search`, most recently seen first. Also returns the number of matches.
     pub async fn company_people(&self, q: &str) -> Result<(Vec<CompanyPerson>, u32)> {
         let rows = sqlx::query!(
             r#"select a.id, a.name, i.groups, i.claims, i.seen_at, count(*) over () as "matched!"

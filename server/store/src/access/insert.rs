@@ -1,4 +1,4 @@
-//! New rows of access. Constraints decide what is taken.
+//! Inserts accounts, bindings, group rules and tokens. Postgres detects duplicates.
 
 use menagerie_model::{
     Timestamp,

@@ -1,4 +1,4 @@
-//! Accounts for the access page: a page of them by name, each with its bindings.
+//! Lists accounts with their bindings for the access page.
 
 use std::collections::HashMap;
 
@@ -11,7 +11,6 @@ use sqlx::types::{Uuid, time::OffsetDateTime};
 use super::{binding, role_table};
 use crate::{Error, Result, Store, error::ask, storable};
 
-/// Accounts on a page.
 const PAGE: i64 = 50;
 
 struct ListedAccount {
@@ -25,7 +24,7 @@ struct ListedAccount {
 }
 
 impl Store {
-    /// One page of accounts whose name contains the text, by name; how many match, and which page it is.
+    /// Returns a page of the accounts whose name contains `search`, sorted by name, then the number of matches and the page number.
     pub async fn list_accounts(&self, q: &str, page: &str, now: Timestamp) -> Result<(Vec<AccountRow>, u32, u32)> {
         let q = storable(&q.trim().to_lowercase(), 100);
         let count = sqlx::query_scalar!(r#"select count(*) as "count!" from account where position($1 in lower(name)) > 0"#, q);
@@ -47,7 +46,7 @@ impl Store {
         Ok((self.with_bindings(rows).await?, matched as u32, page as u32))
     }
 
-    /// One account.
+    /// Returns an account with its bindings.
     pub async fn account_row(&self, id: Uuid, now: Timestamp) -> Result<Option<AccountRow>> {
         let row = sqlx::query_as!(
             ListedAccount,
@@ -68,7 +67,7 @@ impl Store {
         Ok(ask("read an account", row.fetch_optional(&self.pool)).await?.map(|row| (row.name, row.disabled_at.is_some())))
     }
 
-    /// One binding, and whose it is.
+    /// Returns a binding and the ID of its account.
     pub async fn find_binding(&self, id: Uuid) -> Result<Option<(Uuid, menagerie_model::access::Binding)>> {
         let row = sqlx::query!("select account, role, cluster, namespace, ensemble, path from access_binding where id = $1", id);
         let row = ask("read a role binding", row.fetch_optional(&self.pool)).await?;

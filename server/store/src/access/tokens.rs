@@ -1,4 +1,4 @@
-//! Tokens for the access page, and their last use.
+//! Lists tokens for the access page, and records their last use.
 
 use menagerie_model::{
     Timestamp,
@@ -9,13 +9,13 @@ use sqlx::types::Uuid;
 use super::binding;
 use crate::{Result, Store, error::ask, storable};
 
-/// Tokens on the page. Who has more has a problem that a longer page does not solve.
+/// The maximum number of tokens to list. A longer list wouldn't be useful.
 const PAGE: i64 = 200;
-/// An ended token stays on the page for so long.
+/// How long an expired or revoked token stays listed.
 const SHOWN_MS: i64 = 30 * 86_400_000;
 
 impl Store {
-    /// Tokens, newest first: of one account, or of everybody.
+    /// Lists the tokens of one account or of all accounts, newest first.
     pub async fn list_tokens(&self, account: Option<Uuid>, now: Timestamp) -> Result<Vec<TokenRow>> {
         let rows = sqlx::query!(
             "select t.id, t.name, t.hint, t.account, a.name as account_name, t.role, t.cluster, t.namespace, t.ensemble, t.path,
@@ -47,13 +47,13 @@ impl Store {
         read.collect()
     }
 
-    /// Whose a token is, and its name.
+    /// Returns a token's account and name.
     pub async fn find_token(&self, id: Uuid) -> Result<Option<(Uuid, String)>> {
         let row = sqlx::query!("select account, name from access_token where id = $1", id);
         Ok(ask("read a token", row.fetch_optional(&self.pool)).await?.map(|row| (row.account, row.name)))
     }
 
-    /// Accounts of programs that are not disabled, by name.
+    /// Lists the enabled service accounts, sorted by name.
     pub async fn service_accounts(&self) -> Result<Vec<(AccountId, String)>> {
         let rows =
             sqlx::query!("select id, name from account where kind = 'service' and disabled_at is null order by lower(name) limit 500");
@@ -61,7 +61,6 @@ impl Store {
         Ok(rows.into_iter().map(|row| (AccountId(row.id.to_string()), row.name)).collect())
     }
 
-    /// Notes a token's last use.
     pub async fn note_token_used(&self, id: Uuid, origin: &str, at: Timestamp) -> Result<()> {
         let noted = sqlx::query!(
             "update access_token set last_used_at = greatest(last_used_at, $2), last_used_origin = $3 where id = $1",

@@ -1,4 +1,4 @@
-//! What people do about alerts: each change in one transaction with its audit row.
+//! User actions on alerts, mutes and thresholds. Each is one transaction with its audit rows.
 
 use std::collections::HashMap;
 
@@ -10,25 +10,25 @@ use serde_json::json;
 
 use crate::{AuditIntent, Result, Store, audit::append_done, error::ask, storable};
 
-/// One change.
+/// A user's change to alerting.
 #[derive(Clone, Copy, Debug)]
 pub enum AlertChange<'a> {
-    /// The actor takes the alert with that id on.
+    /// Acknowledges the alert with this ID in the actor's name.
     Acknowledge(&'a str),
     /// Adds a mute.
     Mute(&'a Mute),
-    /// Removes one.
+    /// Removes the mute with this ID.
     Unmute(&'a str),
-    /// Adds a threshold, in place of one for the same rule, scope and labels.
+    /// Adds a threshold, replacing any for the same rule, scope and labels.
     SetThreshold(&'a Threshold),
-    /// Removes one.
+    /// Removes the threshold with this ID.
     RemoveThreshold(&'a str),
-    /// Only the record.
+    /// Audits a test notification and changes nothing else.
     Test,
 }
 
 impl Store {
-    /// Does it and records it, or neither. Answers whether there was something to change.
+    /// Applies and audits a change atomically. Returns false if there was nothing to change.
     pub async fn change_alerts(&self, change: AlertChange<'_>, intent: &AuditIntent) -> Result<bool> {
         ask("change alerts", async {
             let mut tx = self.begin().await?;
@@ -61,7 +61,7 @@ impl Store {
         .await
     }
 
-    /// Mutes that have not ended.
+    /// Lists the mutes that haven't expired.
     pub async fn mutes(&self, now: Timestamp) -> Result<Vec<Mute>> {
         let rows = sqlx::query!("select id, body from alert_mute where ends_at > $1 order by ends_at", now.to_datetime());
         let rows = ask("read mutes", rows.fetch_all(&self.pool)).await?;
@@ -77,7 +77,7 @@ impl Store {
         Ok(rows.into_iter().map(|row| (row.id, row.written_at.into())).collect())
     }
 
-    /// All thresholds, the oldest first.
+    /// Lists all thresholds, oldest first.
     pub async fn thresholds(&self) -> Result<Vec<Threshold>> {
         let rows = ask("read thresholds", sqlx::query!("select id, body from alert_threshold order by id").fetch_all(&self.pool)).await?;
         Ok(rows.iter().filter_map(|row| self.read_json("alert_threshold", &row.id, &row.body)).collect())

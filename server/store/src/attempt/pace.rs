@@ -1,16 +1,16 @@
-//! How many tries there are, and how waits grow. Pure.
+//! The limits and exponential backoff for sign-in attempts, as pure functions.
 
 use menagerie_model::Timestamp;
 
 /// Wrong passwords for one name before the first wait.
 pub const FREE_TRIES_BY_NAME: i32 = 5;
-/// Wrong passwords from one origin before the first wait: many people may share an address.
+/// Wrong passwords from one origin before the first wait. It is higher because many users may share an address.
 pub const FREE_TRIES_BY_ORIGIN: i32 = 20;
 /// The first wait; each further wrong password doubles it.
 const FIRST_WAIT_MS: i64 = 30_000;
-/// No wait is longer: a name must not be locked for good by whoever knows it.
+/// The cap on the wait, so that knowing an account's name isn't enough to lock it permanently.
 const LONGEST_WAIT_MS: i64 = 15 * 60_000;
-/// Failures are forgotten after so long without one.
+/// The time after the last failure at which the count resets.
 pub(super) const FORGOTTEN_MS: i64 = 60 * 60_000;
 
 /// Failures counted under one key.
@@ -23,13 +23,12 @@ pub(super) struct Count {
 }
 
 impl Count {
-    /// The count as it is now: old failures are forgotten.
     pub(super) fn now(self, now: Timestamp) -> Self {
         let is_old = now.ms() - self.last_at.ms() > FORGOTTEN_MS;
         if is_old { Self { failures: 0, noted: false, ..self } } else { self }
     }
 
-    /// Milliseconds to wait before the next try.
+    /// Returns the time left until the next attempt is allowed.
     pub(super) fn wait_ms(self, now: Timestamp) -> i64 {
         let beyond = self.failures - self.free;
         if beyond < 0 {
@@ -39,7 +38,7 @@ impl Count {
         (self.last_at.ms() + wait - now.ms()).clamp(0, LONGEST_WAIT_MS)
     }
 
-    /// The count with one try more.
+    /// Counts one more attempt.
     pub(super) fn taken(self, now: Timestamp) -> Self {
         Self { failures: self.failures.saturating_add(1), last_at: now, noted: false, ..self }
     }

@@ -1,10 +1,12 @@
-//! What exactly is hashed. Anyone who can read the table can check it by hand: SHA-256 over the hash of the row before (32 bytes, zeros before the
-//! first) followed by the row as one JSON array in UTF-8, without spaces, in the order of the tuples below, times in milliseconds since 1970.
+//! The format of the hash chain. Read access to the table is enough to verify it independently.
+//!
+//! A row's hash is the SHA-256 of the previous row's hash (32 bytes, all zero for the first row), followed by the row as one UTF-8 JSON
+//! array without spaces. Fields are in the order of the tuples below, and times are in milliseconds since 1970.
 
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-/// Bytes of SHA-256.
+/// A SHA-256 digest.
 pub(super) type Hash = [u8; 32];
 
 /// The hash before the first row.
@@ -30,7 +32,7 @@ pub(super) struct IntentEntry {
     pub operation: Option<String>,
     pub before: Option<String>,
     pub after: Option<String>,
-    /// The token behind it. Rows without one are hashed without this place, as they were before there were tokens.
+    /// The token that was used. If there is none, the field is omitted from the hash, which keeps older rows valid.
     pub token: Option<String>,
 }
 
@@ -44,7 +46,7 @@ pub(super) struct OutcomeEntry {
 }
 
 impl Entry {
-    /// The hash of this row with that number after a row with that hash.
+    /// Computes the row's hash from its number and the previous row's hash.
     pub(super) fn hash(&self, number: i64, previous: &Hash) -> Hash {
         let mut digest = Sha256::new();
         digest.update(previous);
@@ -80,7 +82,7 @@ impl Entry {
     }
 }
 
-/// Tuples of texts and numbers always have a JSON form.
+/// Serialises a tuple of strings and numbers, which can't fail.
 fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! What the audit page's URL asks for, as values for the query. A field that means nothing is named and left out, never guessed.
+//! Parses the audit page's URL parameters into SQL parameters. An invalid field is reported and ignored, never guessed.
 
 use menagerie_model::{
     Timestamp,
@@ -8,7 +8,7 @@ use time::{Date, Duration, OffsetDateTime, PrimitiveDateTime, format_description
 
 use crate::storable;
 
-/// Values for the query; `None` filters nothing.
+/// SQL parameters. `None` matches everything.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Filter {
     pub actor: Option<String>,
@@ -19,11 +19,10 @@ pub(super) struct Filter {
     /// Exclusive.
     pub until: Option<OffsetDateTime>,
     pub below: Option<i64>,
-    /// The first field that means nothing.
+    /// The name of the first invalid field.
     pub fault: Option<String>,
 }
 
-/// Reads a query.
 pub(super) fn read(query: &AuditQuery) -> Filter {
     let mut fault = None;
     let until = read_field("until", &query.until, &mut fault, |text| moment(text).map(|(at, unit)| at.checked_add(unit).unwrap_or(at)));
@@ -55,8 +54,8 @@ fn read_field<T>(name: &str, typed: &str, fault: &mut Option<String>, read: impl
     value
 }
 
-/// RFC 3339, what a browser's date and time field sends (taken as UTC), or a day; and the unit it is exact to. What is typed as an end is meant
-/// to be included, so that unit is added to it.
+/// Parses RFC 3339, the value of a browser's `datetime-local` field (as UTC), or a date. Also returns the precision, which the caller adds
+/// to an end time to make it inclusive.
 fn moment(typed: &str) -> Option<(OffsetDateTime, Duration)> {
     let minutes = format_description!("[year]-[month]-[day]T[hour]:[minute]");
     let day = format_description!("[year]-[month]-[day]");
@@ -67,7 +66,7 @@ fn moment(typed: &str) -> Option<(OffsetDateTime, Duration)> {
     Some((storable_time(at)?, unit))
 }
 
-/// Postgres has no times before 4713 BC; nobody asks for times before 1970.
+/// Rejects times before 1970. They are never needed, and Postgres can't store times before 4713 BC.
 fn storable_time(at: OffsetDateTime) -> Option<OffsetDateTime> {
     (Timestamp::from(at).ms() >= 0).then_some(at)
 }

@@ -1,4 +1,4 @@
-//! Reading the ledger: an intent joined with its outcome is one event. Pages by number, so that a page read twice is the same page.
+//! Reads the audit log. An event is an intent joined with its outcome. Pagination is by row number, so pages are stable.
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
@@ -10,9 +10,8 @@ use sqlx::types::{Uuid, time::OffsetDateTime};
 use super::filter::{self, Filter};
 use crate::{Error, Result, Store, error::ask, scopes::ScopeColumns};
 
-/// Events on a page.
 const PAGE: usize = 50;
-/// Matches are counted up to this; a page must not count millions.
+/// The cap on the match count, so that a page never counts millions of rows.
 const COUNTED: i64 = 100_000;
 
 struct EventRow {
@@ -37,7 +36,7 @@ struct EventRow {
 }
 
 impl Store {
-    /// One page of the audit within those scopes, newest first.
+    /// Returns one page of audit events within `scopes`, newest first.
     pub async fn list_audit(&self, query: &AuditQuery, scopes: &[Scope], now: Timestamp) -> Result<AuditPage> {
         let filter = filter::read(query);
         let scopes = ScopeColumns::of(scopes);
@@ -46,7 +45,7 @@ impl Store {
         Ok(AuditPage { events, next_before, matched, fault: filter.fault, chain: None, can_check: false, now })
     }
 
-    /// At most so many events without a count, newest first, and the number below which the next ones are.
+    /// Returns up to `limit` events, newest first, and the `before` cursor of the next batch. Doesn't count the matches.
     pub async fn audit_piece(&self, query: &AuditQuery, scopes: &[Scope], most: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
         self.audit_events(&filter::read(query), &ScopeColumns::of(scopes), most).await
     }
@@ -127,7 +126,7 @@ impl Store {
         Ok(ask("count the audit", count.fetch_one(&self.pool)).await? as u32)
     }
 
-    /// An action that this version doesn't know is shown as unreadable, with the rest of its row.
+    /// Converts a row to an event. An action that this version doesn't know is shown as unreadable, with the rest of its row.
     fn read_audit_row(&self, row: EventRow) -> Result<AuditEvent> {
         let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
         let ensemble = match (row.cluster, row.namespace, row.ensemble) {

@@ -1,4 +1,4 @@
-//! Checking the chain from its first row to its last, a batch at a time. Changes nothing and repairs nothing.
+//! Verifies the hash chain from the first row to the last, in batches. Never changes or repairs rows.
 
 use menagerie_model::Timestamp;
 use sqlx::types::{Uuid, time::OffsetDateTime};
@@ -9,7 +9,7 @@ use crate::{Result, Store, error::ask};
 /// Rows held in memory at once.
 const BATCH: i64 = 1_000;
 
-/// What checking the chain found.
+/// The result of verifying the chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChainState {
     /// Every row is present, in order and unchanged.
@@ -73,7 +73,7 @@ impl Store {
     }
 }
 
-/// The row's hash, if it has that number, follows that hash and is unchanged.
+/// Returns the row's hash if the row is unchanged and has the expected number and previous hash.
 fn follows(row: StoredRow, number: i64, previous: &Hash) -> Option<Hash> {
     let stored: Hash = row.hash.as_slice().try_into().ok()?;
     if row.number != number || row.previous_hash != previous {
@@ -113,7 +113,7 @@ fn entry(row: StoredRow) -> Option<Entry> {
     }
 }
 
-/// Rows hold whole milliseconds; anything finer was not written by us.
+/// Returns `None` for a time with sub-millisecond precision, which Menagerie never writes.
 fn exact_ms(at: OffsetDateTime) -> Option<i64> {
     let ms = Timestamp::from(at).ms();
     (Timestamp::from_ms(ms).to_datetime() == at).then_some(ms)

@@ -1,4 +1,4 @@
-//! A series as it is stored: each value as its difference to the one before, in MessagePack, deflated. Most differences take less than a byte so.
+//! The storage format of a series: delta-encoded values in MessagePack, compressed with deflate. Most deltas take less than a byte.
 
 use std::{io::Read, ops::Range};
 
@@ -12,10 +12,10 @@ use menagerie_model::{
 };
 use rmp::decode::{read_array_len, read_int};
 
-/// The step in milliseconds, and lines with the number of their metric.
+/// The step in milliseconds, and each line's metric index, member ID and deltas.
 type Stored = (i64, Vec<(u8, MyId, Vec<Option<i64>>)>);
 
-/// A row.
+/// A compressed series, stored as one row.
 #[derive(Debug)]
 pub struct PackedSeries {
     pub(super) span: Range<Timestamp>,
@@ -23,7 +23,7 @@ pub struct PackedSeries {
 }
 
 impl PackedSeries {
-    /// Nothing for a series without values.
+    /// Packs a series. Returns `None` if it has no values.
     pub fn of(series: &Series) -> Option<Self> {
         series.lines.first()?;
         let line = |line: &Line| {
@@ -38,7 +38,7 @@ impl PackedSeries {
         Some(Self { span: series.span(), bytes })
     }
 
-    /// Returns the series, and whether it is complete: metrics of a later release are left out. Nothing where it is damaged.
+    /// Returns the series and whether it is complete, or `None` if it is corrupt. Metrics of a later release are skipped.
     pub(super) fn unpack(&self) -> Option<(Series, bool)> {
         let mut plain = Vec::new();
         DeflateDecoder::new(&self.bytes[..]).read_to_end(&mut plain).ok()?;
@@ -57,7 +57,7 @@ impl PackedSeries {
     }
 }
 
-/// The values of one line. A week has a million of them, which is too many for serde.
+/// Decodes the values of one line by hand. A week has a million values, which is too many for serde.
 fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
     const NIL: i8 = 0xc0_u8.cast_signed();
     let count = read_array_len(rest).ok().map(|count| count as usize).filter(|count| *count <= rest.len())?;

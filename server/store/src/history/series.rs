@@ -1,4 +1,5 @@
-//! Numbers of members. Rows are never changed: with age they are merged into one of the next tier, and reading merges whatever touches the time.
+//! Time series of member metrics. Rows are immutable. As they age they are merged into a row of the next tier, and a read merges all rows
+//! that overlap its time range.
 
 use std::fmt::Display;
 
@@ -12,7 +13,7 @@ use time::OffsetDateTime;
 use super::PackedSeries;
 use crate::{Result, Store, error::ask, storable};
 
-/// What the rows of a tier become: one for each `span` with a point for each `step`, once that span has been over for `age`.
+/// The compaction rule of a tier: once a span has been over for `age_ms`, its rows become one row with a point every `step_ms`.
 struct Merge {
     tier: i16,
     span: i64,
@@ -27,7 +28,6 @@ const MERGES: [Merge; 3] = [
 ];
 const LAST_TIER: i16 = 3;
 const KEPT: i64 = 366 * DAY;
-/// Rows that one statement deletes.
 const AT_ONCE: i64 = 2_000;
 
 struct Row {
@@ -37,7 +37,7 @@ struct Row {
 }
 
 impl Store {
-    /// Adds minutes of ensembles.
+    /// Stores one-minute series of ensembles.
     pub async fn keep_series(&self, minutes: &[(EnsembleName, PackedSeries)]) -> Result<()> {
         let columns = |(name, row): &(EnsembleName, PackedSeries)| {
             (name.to_string(), row.span.start.to_datetime(), row.span.end.to_datetime(), row.bytes.clone())
@@ -53,7 +53,7 @@ impl Store {
         ask("keep the numbers of members", rows.execute(&self.pool)).await.map(drop)
     }
 
-    /// Fills an empty series with what is kept of its time.
+    /// Fills an empty series with the stored values for its time range.
     pub async fn read_series(&self, name: &EnsembleName, empty: Series) -> Result<Series> {
         let rows = sqlx::query_as!(
             Row,
@@ -65,7 +65,8 @@ impl Store {
         Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await.0)
     }
 
-    /// Merges what has aged, and deletes what is over a year old. That cannot be undone, so of two clocks the earlier one counts.
+    /// Merges aged rows and deletes history that is over a year old. Both are irreversible, so it uses the earlier of `now` and the
+    /// Postgres clock.
     pub async fn age_history(&self, now: Timestamp) -> Result<()> {
         let theirs = ask("read the clock", sqlx::query_scalar!(r#"select now() as "now!""#).fetch_one(&self.pool)).await?;
         let now = now.min(theirs.into());
@@ -87,7 +88,7 @@ impl Store {
         }
     }
 
-    /// Answers whether there was something to merge that no other replica is at.
+    /// Merges the oldest span that is due. Returns false if there is none, or another replica is merging.
     async fn merge_oldest(&self, merge: &Merge, now: Timestamp) -> Result<bool> {
         ask("merge the numbers of members", async {
             let mut tx = self.begin().await?;
@@ -110,7 +111,7 @@ impl Store {
             );
             let (series, unreadable) = self.merged(&oldest.ensemble, empty, rows.fetch_all(&mut *tx).await?).await;
             let merged = PackedSeries::of(&series).map(|packed| (merge.tier + 1, packed));
-            // What this version can't read is kept as it is, where nothing is merged any more.
+            // Rows that this version can't read move unchanged to the last tier, which is never merged.
             for (tier, packed) in merged.into_iter().chain(unreadable.into_iter().map(|packed| (LAST_TIER, packed))) {
                 let row = sqlx::query!(
                     "insert into series (tier, ensemble, starts_at, ends_at, packed) values ($1, $2, $3, $4, $5)",

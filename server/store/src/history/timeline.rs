@@ -1,4 +1,4 @@
-//! States of ensembles, and events that no state shows.
+//! The timeline: recorded states of ensembles, and the events that can't be derived from them.
 
 use std::{collections::HashMap, ops::Range};
 
@@ -19,10 +19,10 @@ use sha2::{Digest, Sha256};
 
 use crate::{Result, Store, error::ask, storable};
 
-/// Rows of each kind that an ensemble keeps: one that crashes for months must not fill the disk.
+/// The limit per ensemble, so that one that crash-loops for months can't fill the disk.
 const MOST: i64 = 10_000;
 
-/// A row on its way in.
+/// A timeline row to insert.
 #[derive(Clone, Debug)]
 pub struct TimelineRow {
     ensemble: String,
@@ -42,7 +42,7 @@ impl TimelineRow {
         Self { ensemble: name.to_string(), kind: "event", key, at, body: json!(Event::Kubernetes(event)).to_string() }
     }
 
-    /// It stands on the timeline of every ensemble within the scope.
+    /// Creates an alert event, which appears on the timeline of every ensemble in `scope`.
     pub fn alert(on: &Scope, at: Timestamp, rule: Option<Rule>, what: AlertEvent) -> Self {
         let body = json!(Event::Alert { rule, what }).to_string();
         Self { ensemble: on.to_string(), kind: "event", key: format!("{}{body}", at.ms()), at: at.whole_second(), body }
@@ -53,14 +53,14 @@ impl TimelineRow {
 #[derive(Clone, Debug)]
 pub struct StoredState {
     pub at: Timestamp,
-    /// `None` if nothing of it can be read.
+    /// `None` if the whole state is unreadable.
     pub state: Option<PastState>,
-    /// False if findings were left out, or the whole state.
+    /// False if findings, or the whole state, were skipped.
     pub is_complete: bool,
 }
 
 impl Store {
-    /// Adds those that are not there yet.
+    /// Inserts rows, skipping duplicates, and deletes the oldest rows beyond the limit.
     pub async fn keep_timeline(&self, rows: &[TimelineRow]) -> Result<()> {
         let columns = |row: TimelineRow| (row.ensemble, row.kind.to_owned(), row.key.into_bytes(), row.at.to_datetime(), row.body);
         let (names, kinds, keys, times, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = rows.iter().cloned().map(columns).collect();
@@ -83,7 +83,7 @@ impl Store {
         ask("keep the timeline", rows.execute(&self.pool)).await.map(drop)
     }
 
-    /// The last state of each ensemble before a time.
+    /// Returns the last state of each ensemble before a time.
     pub async fn states_before(&self, names: &[EnsembleName], before: Timestamp) -> Result<HashMap<EnsembleName, PastState>> {
         let keys: Vec<String> = names.iter().map(|name| storable(&name.to_string(), 900)).collect();
         let rows = sqlx::query_scalar!(
@@ -96,7 +96,7 @@ impl Store {
         Ok(names.iter().zip(bodies).filter_map(|(name, body)| Some((name.clone(), self.read_state(name, &body?).0?))).collect())
     }
 
-    /// The newest states within a time, newest first.
+    /// Returns the latest states in a time range, newest first.
     pub async fn states_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<StoredState>> {
         let read = |(at, body): (Timestamp, String)| {
             let (state, is_complete) = self.read_state(name, &body);
@@ -105,7 +105,7 @@ impl Store {
         Ok(self.newest_rows(name, "state", within, limit).await?.into_iter().map(read).collect())
     }
 
-    /// Returns what can be read of a state, and whether that is all of it.
+    /// Returns the readable part of a state, and whether it is complete.
     fn read_state(&self, name: &EnsembleName, body: &str) -> (Option<PastState>, bool) {
         match serde_json::from_str(body) {
             Ok(state) => (Some(state), true),
@@ -116,7 +116,7 @@ impl Store {
         }
     }
 
-    /// The same for events. Those of the last second come all, even beyond the limit.
+    /// Returns the latest events in a time range, newest first. Includes all events of the oldest returned second, even beyond `limit`.
     pub async fn events_within(&self, name: &EnsembleName, within: &Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
         let rows = self.newest_rows(name, "event", within, limit).await?;
         let read = |body: &str| {
@@ -150,12 +150,12 @@ impl Store {
     }
 }
 
-/// Names a row by the SHA-256 of its body, which `sha256(convert_to(body, 'UTF8'))` finds in Postgres.
+/// Identifies a row by the SHA-256 of its body, which `sha256(convert_to(body, 'UTF8'))` finds in Postgres.
 fn describe_row(name: &EnsembleName, kind: &str, body: &str) -> String {
     format!("{kind} of {name} with SHA-256 {}", hex::encode(Sha256::digest(body)))
 }
 
-/// Findings that only another release knows are left out.
+/// Parses a state, skipping findings that this release doesn't know.
 fn state_with_known_findings(body: &str) -> Option<PastState> {
     let mut state: Value = serde_json::from_str(body).ok()?;
     state.get_mut("findings")?.as_array_mut()?.retain(|finding| Finding::deserialize(finding).is_ok());

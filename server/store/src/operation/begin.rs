@@ -1,4 +1,4 @@
-//! Beginning: the operation and its audit row are one transaction. No record, no action.
+//! Creates an operation and its audit row in one transaction, so that no operation runs unaudited.
 
 use menagerie_model::{
     OperationId,
@@ -13,11 +13,11 @@ use sqlx::{
 use super::{BeginError, NewOperation};
 use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::ask, storable};
 
-/// Tries when the operation in the way ends while we look at it.
+/// The number of attempts. The insert is retried if the conflicting operation ends before it can be identified.
 const TRIES: usize = 3;
 
 impl Store {
-    /// Records an operation as queued, with its audit row; refused while another one holds the ensemble.
+    /// Queues an operation with its audit row. Fails if another operation is open on the ensemble.
     pub async fn begin_operation(&self, new: &NewOperation, intent: &AuditIntent) -> Result<OperationId, BeginError> {
         let id = id_at(new);
         for _ in 0..TRIES {
@@ -46,17 +46,17 @@ impl Store {
 enum Begun {
     Yes,
     Busy(Uuid),
-    /// The one in the way was gone when we looked.
+    /// The conflicting operation has ended in the meantime.
     Unclear,
 }
 
-/// A UUID of version 7 whose time is that of the request: ids sort by time.
+/// Generates a UUIDv7 from the request time, so that IDs sort chronologically.
 fn id_at(new: &NewOperation) -> Uuid {
     let ms = new.asked_at.ms().max(0).unsigned_abs();
     uuid::Builder::from_unix_timestamp_millis(ms, &rand::random()).into_uuid()
 }
 
-/// Every step of a plan, not begun.
+/// Returns a waiting record for every step of a plan.
 fn waiting(plan: &Plan) -> Vec<StepRecord> {
     let record = |step: &menagerie_model::plan::Step| StepRecord {
         step: step.clone(),
@@ -70,7 +70,7 @@ fn waiting(plan: &Plan) -> Vec<StepRecord> {
     plan.steps.iter().map(|planned| record(&planned.step)).collect()
 }
 
-/// Voters before and after, for scale.
+/// Returns the voter counts before and after a scaling plan.
 fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
     match plan.intent {
         Intent::Scale { to } => (i16::try_from(plan.now.voters.len()).ok(), i16::try_from(to).ok()),
@@ -78,7 +78,7 @@ fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
     }
 }
 
-/// Whether the row went in: the partial unique index lets one open operation hold an ensemble.
+/// Returns whether the row was inserted. A partial unique index allows one open operation per ensemble.
 async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Result<bool> {
     let steps = waiting(&new.plan);
     let (from, to) = sizes(&new.plan);

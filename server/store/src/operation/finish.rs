@@ -1,4 +1,4 @@
-//! Ending: the operation's last state and the audit's outcome are one transaction.
+//! Writes an operation's final state and its audit outcome in one transaction.
 
 use menagerie_model::{OperationId, Timestamp};
 use sqlx::{
@@ -10,7 +10,8 @@ use super::{Ending, Lease, Progress, lease::uuid};
 use crate::{AuditOutcome, Result, Store, audit::outcome_of_operation, error::ask};
 
 impl Store {
-    /// Ends an operation that this engine holds. An aborted one is `failed` in the audit, with the word `aborted`: it did not do what was asked.
+    /// Finishes an operation that this engine holds. An aborted operation didn't do what was requested, so it is audited as `failed` with
+    /// the kind `aborted`.
     pub async fn finish(&self, id: &OperationId, holder: &str, ending: &Ending, progress: &Progress, now: Timestamp) -> Result<Lease> {
         let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
         ask("end an operation", async {
@@ -34,7 +35,7 @@ fn outcome(ending: &Ending, now: Timestamp) -> AuditOutcome {
     }
 }
 
-/// The trouble's kind as a word of the audit.
+/// Returns the key of a failure reason in the audit log.
 fn word(trouble: &menagerie_model::operation::Trouble) -> &'static str {
     use menagerie_model::operation::Trouble;
     match trouble {

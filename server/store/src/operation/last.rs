@@ -1,11 +1,11 @@
-//! How an operation went the last time.
+//! Looks up the previous run of an action.
 
 use menagerie_model::{EnsembleName, action::ActionKind, plan::LastTime};
 
 use crate::{Result, Store, error::ask, storable};
 
 impl Store {
-    /// The newest operation of that kind on the ensemble that succeeded.
+    /// Returns the timing of the latest successful operation of this kind on the ensemble.
     pub async fn last_time(&self, ensemble: &EnsembleName, action: ActionKind) -> Result<Option<LastTime>> {
         let row = sqlx::query!(
             r#"select started_at as "started_at!", ended_at as "ended_at!", longest_leaderless_ms from operation

@@ -1,6 +1,7 @@
-//! Leases: one engine carries out an operation at a time, and a killed one's work is taken up when its lease runs out. Every write of an engine
-//! is guarded by its lease, so that one that was thought dead cannot overwrite its successor. They count by the clock
-//! of Postgres: those of two replicas differ.
+//! Operation leases. One engine runs an operation at a time. If it dies, another takes over when the lease expires.
+//!
+//! Every write checks the lease, so an engine that was presumed dead can't overwrite its successor. Expiry uses the Postgres clock, because
+//! the replicas' clocks differ.
 
 use std::time::Duration;
 
@@ -11,11 +12,13 @@ use super::{Lease, Progress, record};
 use crate::{Error, Result, Store, error::ask};
 
 impl Store {
-    /// Takes the oldest operation that waits for an engine: queued, running under a lease that ran out or was given back, or paused and asked
-    /// to go on or to end. It runs when this returns; a wish to go on is fulfilled by that, a wish to end is left for the engine. Those of other Kubernetes
-    /// clusters than these are left to a replica that knows them; ended by a person they can be here, too.
+    /// Leases the oldest operation that needs an engine, and marks it as running.
     ///
-    /// An operation that this version can't read is left unchanged, for a replica that can.
+    /// An operation needs an engine if it is queued, running with an expired or released lease, or paused with a request to continue or
+    /// abort. Leasing clears a continue request, and leaves an abort request for the engine.
+    ///
+    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested. An operation that this
+    /// version can't read is left unchanged, for a replica that can.
     pub async fn lease_next(&self, holder: &str, now: Timestamp, lease_for: Duration, clusters: &[String]) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
@@ -58,7 +61,7 @@ impl Store {
         Ok(None)
     }
 
-    /// Holds on to an operation for some time more.
+    /// Renews the lease for `ttl` from now.
     pub async fn renew_lease(&self, id: &OperationId, holder: &str, lease_for: Duration) -> Result<Lease> {
         let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
         let renewed = sqlx::query!(
@@ -73,7 +76,7 @@ impl Store {
         Ok(renewed.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
-    /// Keeps what is known so far.
+    /// Saves the progress if the lease is still held.
     pub async fn save_progress(&self, id: &OperationId, holder: &str, progress: &Progress) -> Result<Lease> {
         let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
         let saved = sqlx::query!(
@@ -93,7 +96,8 @@ impl Store {
         Ok(saved.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
-    /// Stops between two steps: a person asked for it (`trouble` is `None`), or a guard no longer passes. Ends the lease and the wish.
+    /// Pauses between steps, at a user's request (`failure` is `None`) or because a guard no longer passes. Releases the lease and clears
+    /// the pause request.
     pub async fn pause_operation(&self, id: &OperationId, holder: &str, trouble: Option<&Trouble>) -> Result<Lease> {
         let Some(id) = uuid(id) else { return Ok(Lease::Lost) };
         let paused = sqlx::query!(
@@ -109,7 +113,7 @@ impl Store {
         Ok(paused.map_or(Lease::Lost, |row| held(self, id, row.wish)))
     }
 
-    /// Gives a running operation back at once, when the panel stops: the next engine need not wait for the lease to run out.
+    /// Releases a lease on shutdown, so that the next engine needn't wait for it to expire.
     pub async fn release_lease(&self, id: &OperationId, holder: &str) -> Result<()> {
         let Some(id) = uuid(id) else { return Ok(()) };
         let released = sqlx::query!(

@@ -1,4 +1,4 @@
-//! Operations in lists: those that are open, those of an ensemble, and a page of all.
+//! Lists operations: the open ones, those of an ensemble, or all of them by page.
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
@@ -14,11 +14,10 @@ use sqlx::types::Uuid;
 use super::record::ListedRow;
 use crate::{Result, Store, error::ask, scopes::ScopeColumns, storable};
 
-/// Operations on a page.
 const PAGE: i64 = 50;
 
 impl Store {
-    /// Every operation that holds an ensemble: one query for the whole fleet.
+    /// Lists the open operations of the whole fleet in one query.
     pub async fn open_operations(&self) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
@@ -26,11 +25,11 @@ impl Store {
              from operation where state in ('queued', 'running', 'paused') order by asked_at"
         );
         let rows = ask("read the open operations", rows.fetch_all(&self.pool)).await?;
-        // None may be left out: its ensemble would look free for another operation.
+        // No row may be skipped, or its ensemble would appear free for another operation.
         rows.into_iter().map(|row| self.read_operation_row(row)).collect()
     }
 
-    /// The newest operations of an ensemble.
+    /// Lists an ensemble's latest operations, newest first.
     pub async fn operations_of(&self, ensemble: &EnsembleName, limit: u32) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
@@ -44,7 +43,7 @@ impl Store {
         Ok(self.readable_operations(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
     }
 
-    /// Those that were asked for within a time, as entries of the timeline.
+    /// Returns the operations that were requested in a time range, as timeline entries.
     pub async fn operations_within(&self, ensemble: &EnsembleName, within: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
         let rows = sqlx::query_as!(
             ListedRow,
@@ -64,7 +63,8 @@ impl Store {
         Ok(ask("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
     }
 
-    /// One page of the operations within those scopes, newest first. A state that is none filters nothing; a page beyond the last is the last.
+    /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is ignored, and the page number is clamped
+    /// to the last page.
     pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope], now: Timestamp) -> Result<OperationsPage> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
         let ensemble = Some(query.ensemble.trim()).filter(|typed| !typed.is_empty()).map(|typed| storable(&typed.to_lowercase(), 300));
@@ -96,7 +96,7 @@ impl Store {
         Ok(OperationsPage { rows, matched: matched as u32, page: page as u32, now })
     }
 
-    /// Operations below an id, newest first: ids sort by the time of the request, so that pages neither miss nor repeat one.
+    /// Lists the operations before an ID, newest first. IDs sort by request time, so pages neither skip nor repeat an operation.
     pub async fn operations_below(
         &self,
         query: &OperationQuery,
@@ -106,7 +106,7 @@ impl Store {
     ) -> Result<Vec<OperationRow>> {
         let mut below = below.and_then(|id| Uuid::parse_str(&id.0).ok());
         let mut found = Vec::new();
-        // A short result means the end of the list, so rows that can't be read are made up for.
+        // Callers take a short result for the end of the list, so fetch more rows to replace unreadable ones.
         while found.len() < limit as usize {
             let wanted = limit as usize - found.len();
             let rows = self.operation_rows_below(query, scopes, below, wanted).await?;

@@ -1,4 +1,4 @@
-//! An operation in full.
+//! Reads an operation with all its details.
 
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
@@ -11,7 +11,7 @@ use sqlx::types::{Json, Uuid, time::OffsetDateTime};
 use super::lease::uuid;
 use crate::{Error, Result, Store, error::ask};
 
-/// The columns of a list.
+/// The columns that lists of operations need.
 pub(super) struct ListedRow {
     pub id: Uuid,
     pub cluster: String,
@@ -62,7 +62,7 @@ struct Details {
 }
 
 impl Store {
-    /// An operation in full.
+    /// Returns an operation with its plan and steps.
     pub async fn find_operation(&self, id: &OperationId) -> Result<Option<Operation>> {
         match uuid(id) {
             Some(id) => find(self, id).await,
@@ -71,7 +71,7 @@ impl Store {
     }
 }
 
-/// Both halves are read in one transaction that sees one moment.
+/// Reads the summary and the details in one transaction, from the same snapshot.
 pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
     let found = ask("read an operation", async {
         let mut tx = store.begin_reading().await?;

@@ -1,4 +1,4 @@
-//! What people ask of an operation that is open; an engine carries it out between two steps.
+//! Requests to pause, continue or abort an open operation. The engine acts on them between steps.
 
 use menagerie_model::{OperationId, operation::OperationWish};
 use sqlx::{PgConnection, types::Uuid};
@@ -7,8 +7,10 @@ use super::{Wished, lease::uuid};
 use crate::{AuditIntent, Result, Store, audit::append_done, error::ask};
 
 impl Store {
-    /// Records a wish together with its audit rows. To pause: while it is queued or running. To go on: while it is paused, or about to be. To
-    /// end: while it is open.
+    /// Records a control request together with its audit rows.
+    ///
+    /// Pause is accepted while the operation is queued or running, continue while it is paused or a pause is pending, and abort while it is
+    /// open.
     pub async fn set_wish(&self, id: &OperationId, wish: OperationWish, intent: &AuditIntent) -> Result<Wished> {
         let Some(id) = uuid(id) else { return Ok(Wished::Missing) };
         ask("record a wish about an operation", async {
@@ -26,7 +28,7 @@ impl Store {
     }
 }
 
-/// A wish to go on that takes back a pause which has not happened yet leaves nothing to do.
+/// Returns whether the operation's state allows the request. Continuing while a pause is still pending just clears that pause.
 async fn write(tx: &mut PgConnection, id: Uuid, wish: OperationWish) -> sqlx::Result<bool> {
     let written = sqlx::query!(
         "update operation

@@ -10,7 +10,7 @@ fn name(name: &str) -> EnsembleName {
     EnsembleName::new("alpha", NAMESPACE, name)
 }
 
-/// A StatefulSet with so many members, as it is read before anybody answered.
+/// Returns a StatefulSet as it is observed before any member has responded.
 fn set(name: &str, members: u16) -> ObservedEnsemble {
     let mut observed = ensemble(name).voters(members).observed();
     observed.stateful_set = Some(name.to_owned());
@@ -55,7 +55,7 @@ fn stateful_sets_of_one_configuration_are_one_ensemble_whoever_tells_it() {
         assert_eq!(shown(&known)[0], ("fjord-1".to_owned(), one), "{teller}");
         assert_eq!((shown(&known).len(), known.whole_of(&name("fjord-3"))), (2, Some(&name("fjord-1"))));
         assert!(["fjord-1", "fjord-2", "fjord-3"].iter().all(|part| changed.contains(&name(part))), "{changed:?}");
-        // What is read again of a part changes the whole, and nothing else.
+        // Updating a part changes only the merged ensemble.
         assert_eq!(known.observe(set("fjord-2", 2), None), name("fjord-1"));
         let grown = &shown(&known)[0].1;
         assert_eq!((known.by_name.len(), grown.len()), (2, 4));
@@ -100,7 +100,7 @@ fn ids_are_those_of_the_configuration_also_from_0_and_who_is_not_in_it_yet_goes_
 fn two_that_name_different_servers_stay_two() {
     let mut known = seen(&[("a", 1), ("b", 1)]);
     known.configure(&name("b"), config(&[(1, "b-0.b")], &[]));
-    // `a` claims a member that knows nothing of it.
+    // `a` lists a member whose own configuration doesn't list `a`.
     known.configure(&name("a"), config(&[(1, "a-0.a"), (2, "b-0.b")], &[]));
     assert_eq!(shown(&known).len(), 2);
     // In another namespace a pod of the same name is another pod.
@@ -139,7 +139,7 @@ fn what_members_said_before_this_panel_started_holds_until_they_speak_and_for_th
     known.remember(vec![remembered("uid-of-another")]);
     assert_eq!((known.remind(None), known.by_name.len()), (vec![], 3));
 
-    // Objects that are read after it belong to it as well.
+    // Parts that are observed later are merged too.
     let mut known = seen(&sets[..2]);
     known.remember(vec![remembered("uid-fjord-1")]);
     known.remind(None);
@@ -164,7 +164,7 @@ fn a_list_that_names_only_anothers_members_is_not_taken_over() {
     assert_eq!((told(&known, "b"), shown(&known).len()), (Some((None, true)), 2));
     known.configure(&name("a"), config(&[(1, "a-0.a"), (2, "a-1.a"), (3, "a-2.a")], &[]));
     assert_eq!(told(&known, "a"), Some((None, true)), "once it is corrected");
-    // Names that are nobody's here may be its own by another name.
+    // Unknown host names may be aliases of the ensemble's own members.
     known.configure(&name("a"), config(&[(1, "zk1.example.com"), (2, "b-1.b")], &[]));
     assert_eq!(told(&known, "a"), Some((None, true)));
 }

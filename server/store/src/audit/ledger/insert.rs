@@ -1,11 +1,10 @@
-//! Writing one row of the ledger. Which row it is has been decided.
+//! Inserts an audit row whose number and hash are already computed.
 
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
 use crate::audit::chain::{Entry, Hash, IntentEntry, OutcomeEntry};
 
-/// Writes the row of that number.
 pub(super) async fn entry(tx: &mut PgConnection, number: i64, entry: &Entry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
     match entry {
         Entry::Intent(e) => insert_intent(tx, number, e, previous, hash).await,
