@@ -1,5 +1,7 @@
-//! People, programs and what they may do. Whoever is an administrator of a part of the fleet binds roles within it; accounts, sessions and other
-//! people's tokens are for administrators of everything. Every change is recorded in the transaction that makes it.
+//! Users, service accounts and their permissions.
+//!
+//! An administrator of a scope binds roles within it. Managing accounts, sessions and other users' tokens takes a global administrator.
+//! Every change is audited in the transaction that makes it.
 
 mod binding;
 pub mod check;
@@ -29,7 +31,7 @@ use serde_json::Value;
 use super::Services;
 
 impl Services {
-    /// Does a change and its record, and puts it into force here at once.
+    /// Stores a change with its audit record, and applies it on this replica immediately.
     async fn change_access(
         &self,
         cx: &OpContext,
@@ -41,7 +43,7 @@ impl Services {
         let intent = AuditIntent::new(cx, action, now).changing(before, after);
         let refused = match self.store.change_access(change, &intent, now).await? {
             Changed::Done => {
-                // Done is done: the loop reads the book a moment later where this cannot.
+                // The change is committed. If this refresh fails, the background task catches up shortly.
                 let _ = self.accounts.refresh().await;
                 return Ok(());
             }

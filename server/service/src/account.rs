@@ -1,5 +1,6 @@
-//! People: signing in and out, and the first administrator. Passwords are compared here and nowhere else; they are never logged, never stored and
-//! never sent on.
+//! Sign-in, sign-out and creation of the first administrator.
+//!
+//! Passwords are verified only here. They are never logged, stored or forwarded.
 
 mod book;
 mod company;
@@ -41,30 +42,27 @@ pub use web_session::{PERSON, WebSessions};
 
 use super::access::{check, secret};
 
-/// For so long a link for the first administrator is good. A panel that starts again offers another one.
+/// The lifetime of a link that creates the first administrator. A restart issues a new link.
 const FIRST_LINK_MS: i64 = 86_400_000;
-/// How often it is looked whether somebody can be let in yet.
+/// The interval between checks for the first account.
 const LOOK: Duration = Duration::from_millis(100);
-/// Longest name kept of what was typed where nobody was signed in.
+/// Maximum characters of a submitted name that a sign-in's audit record keeps.
 const TYPED_NAME: usize = 100;
 
-/// Whoever asks before anybody is signed in.
+/// The sender of a request, before authentication.
 #[derive(Clone, Debug)]
 pub struct Visitor {
     /// The client's address.
     pub origin: String,
-    /// The request's id.
     pub request_id: String,
 }
 
-/// A person who signed in: what a web session holds.
+/// A signed-in user, as stored in a web session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Person {
-    /// The account.
     pub account: Uuid,
-    /// Its name.
     pub name: String,
-    /// The address that the session was begun from.
+    /// The client address from which the session was started.
     #[serde(default)]
     pub origin: String,
 }
@@ -79,17 +77,16 @@ pub struct Accounts {
     session_config: SessionConfig,
     book: watch::Sender<Arc<Book>>,
     known: AtomicBool,
-    /// When Postgres was asked last because of somebody who is not in the book.
+    /// The time of the last refresh caused by a cache miss.
     asked: tokio::sync::Mutex<Option<Instant>>,
     company: Option<Company>,
     denials: Denials,
     seen: Seen,
-    /// The hash of the one secret that lets somebody in without a password.
+    /// The hash of the one-time secret that signs a user in without a password.
     door: Mutex<Option<[u8; 32]>>,
 }
 
 impl Accounts {
-    /// Accounts kept in that store.
     pub fn new(store: Store, clock: Clock, session_config: SessionConfig, company: Option<Company>, denials: Denials) -> Self {
         let sessions = WebSessions::new(store.clone(), clock, &session_config);
         let book = watch::Sender::new(Arc::default());
@@ -109,18 +106,20 @@ impl Accounts {
         }
     }
 
-    /// Web sessions, for the door that turns cookies into people.
+    /// Returns the store for the session middleware.
     pub fn sessions(&self) -> &WebSessions {
         &self.sessions
     }
 
-    /// How cookies are sent and origins are told.
+    /// Returns the settings for cookies and for determining client addresses.
     pub fn session_config(&self) -> &SessionConfig {
         &self.session_config
     }
 
-    /// Compares name and password. Every try is counted before the password is looked at, refusals are audited, and an unknown name takes as long
-    /// as a wrong password. Without Postgres nobody new signs in.
+    /// Verifies a name and password. Fails while Postgres is unavailable.
+    ///
+    /// Every attempt is counted before the password is checked, refusals are audited, and an unknown name takes as long as a wrong
+    /// password.
     pub async fn sign_in(&self, visitor: &Visitor, name: &str, password: SecretString) -> Result<Person> {
         let now = self.clock.now();
         let intent = sign_in_intent(visitor, name, now);
@@ -147,7 +146,7 @@ impl Accounts {
         }
     }
 
-    /// The account, if it may sign in and the password is its own.
+    /// Returns the account if it is enabled and the password matches.
     async fn matching(&self, name: &str, password: SecretString) -> Result<Option<Account>> {
         let account = self.store.find_account(name).await?.filter(|account| !account.is_disabled);
         let hash = account.as_ref().map(|account| account.password_hash.clone());
@@ -155,12 +154,11 @@ impl Accounts {
         Ok(account.filter(|_| is_right))
     }
 
-    /// The hash of a new password.
     pub async fn hash(&self, password: SecretString) -> Result<String> {
         self.passwords.hash(password).await
     }
 
-    /// Whether that is the actor's own password. Tries are counted as at the sign-in.
+    /// Returns whether this is the caller's password. Attempts are rate-limited like sign-ins.
     pub async fn owns_password(&self, cx: &OpContext, password: SecretString) -> Result<bool> {
         let (origin, now) = (counted(&cx.origin), self.clock.now());
         if let Attempt::Slowed { wait_s, .. } = self.store.take_attempt(&cx.actor, &origin, now).await? {
@@ -174,7 +172,7 @@ impl Accounts {
         Ok(is_right)
     }
 
-    /// Records that a person signs out. The session ends whether or not this can be recorded: nobody is kept signed in by a database.
+    /// Audits a sign-out. A failure is only logged, because a database outage must not keep a user signed in.
     pub async fn sign_out(&self, cx: &OpContext) {
         let now = self.clock.now();
         let intent = AuditIntent::new(cx, AuditAction::SignOut, now);
@@ -184,7 +182,7 @@ impl Accounts {
         }
     }
 
-    /// Makes the first administrator where there is no account at all. May be called again: then there is one.
+    /// Creates the first administrator if no account exists. Idempotent.
     pub async fn ensure_first_admin(&self, config: &FirstAdminConfig) -> Result<()> {
         if self.store.has_accounts().await? {
             return self.refresh().await;
@@ -199,7 +197,7 @@ impl Accounts {
         self.refresh().await
     }
 
-    /// Keeps a link by which the first administrator can be made, and answers its secret; none where there is an account.
+    /// Stores a link for creating the first administrator, and returns its secret. Returns `None` if an account exists.
     pub async fn offer_first(&self) -> Result<Option<String>> {
         self.refresh().await?;
         if self.store.has_accounts().await? {
@@ -210,7 +208,7 @@ impl Accounts {
         Ok(Some(made))
     }
 
-    /// Makes the first administrator by such a link. Who signs in afterwards does so as everybody.
+    /// Creates the first administrator through a setup link. They then sign in as usual.
     pub async fn take_first(&self, visitor: &Visitor, secret: &str, name: &str, password: SecretString) -> Result<()> {
         let name = check::name(name)?;
         check::password(password.expose_secret())?;
@@ -225,7 +223,7 @@ impl Accounts {
         }
     }
 
-    /// A secret that signs in once as the first administrator, on a panel for one person. Waits until there is one.
+    /// Creates a one-time secret that signs in as the first administrator, in single-user mode. Waits until that account exists.
     pub async fn let_in(&self) -> String {
         while !self.are_known() || self.book.borrow().accounts.is_empty() {
             tokio::time::sleep(LOOK).await;
@@ -235,7 +233,7 @@ impl Accounts {
         made
     }
 
-    /// Signs in by such a secret.
+    /// Signs in with a secret from [`Self::create_sign_in_secret`].
     pub async fn enter(&self, visitor: &Visitor, secret: &str) -> Result<Person> {
         let is_open = self.door.lock().unwrap_or_else(PoisonError::into_inner).take_if(|known| *known == secret::hash_of(secret)).is_some();
         let refused = || Error::new(AppError::TokenRefused, "could not let somebody in: that address was used, or never good");
@@ -246,8 +244,8 @@ impl Accounts {
         Ok(Person { account, name, origin: visitor.origin.clone() })
     }
 
-    /// Removes what has run out: sessions, kept answers, counts of failed sign-ins, old actions of OpenSaola, ensembles that are long gone, and what old changes of
-    /// znodes took away.
+    /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in counts, old OpenSaola actions, records of
+    /// long-deleted ensembles, and the undo data of old znode changes.
     pub async fn sweep(&self) -> Result<()> {
         self.sessions.sweep().await?;
         self.store.sweep_keys(self.clock.now()).await?;

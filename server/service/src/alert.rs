@@ -1,5 +1,6 @@
-//! Alerts as people see them: those of what they may see, and of the clusters and the panel around that. Kept in memory, so that they are read without
-//! Postgres.
+//! Lists the alerts visible to a user: those on their ensembles, on the enclosing clusters and on Menagerie itself.
+//!
+//! Alerts are cached in memory, so that they can be read without Postgres.
 
 mod change;
 mod receiver;
@@ -20,29 +21,28 @@ use tokio::sync::watch;
 
 use super::Services;
 
-/// Alerts on a page.
+/// The maximum number of alerts on a page.
 const LISTED: usize = 200;
 
-/// As last read.
+/// Cached alerts, mutes and thresholds.
 #[derive(Default)]
 pub struct Alerting {
-    /// Those that are not settled.
+    /// Unsettled alerts.
     pub alerts: watch::Sender<Arc<Vec<Alert>>>,
-    /// Those that have not ended.
+    /// Unexpired mutes.
     pub mutes: watch::Sender<Arc<Vec<Mute>>>,
-    /// All of them.
     pub thresholds: watch::Sender<Arc<Vec<Threshold>>>,
 }
 
 impl Alerting {
-    /// Until when an alert is not sent.
+    /// Returns the end of the longest mute that covers the alert.
     pub fn muted_until(&self, alert: &Alert, now: Timestamp) -> Option<Timestamp> {
         self.mutes.borrow().iter().filter(|mute| mute.covers(alert, now)).map(|mute| mute.until).max()
     }
 }
 
 impl Services {
-    /// Reads them anew, and answers the alerts. A change of one's own counts at once, another replica's when the loop comes by.
+    /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
         let is_outlived = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.is_outlived(scope, *at));
@@ -60,7 +60,7 @@ impl Services {
         Ok(alerts)
     }
 
-    /// The page, of a part of the fleet where that text is one.
+    /// Loads the alerts page, filtered by `scope` if that is a valid scope.
     pub async fn open_alerts(&self, cx: &OpContext, scope: &str) -> AlertsPage {
         let mut firing = self.list_alerts(cx, scope);
         let more = firing.drain(LISTED.min(firing.len())..).len() as u32;
@@ -68,7 +68,7 @@ impl Services {
         AlertsPage { firing, more, mutes: self.list_mutes(cx, scope), resolved, frame: self.alerts_frame(cx) }
     }
 
-    /// Those that fire: what nobody sees to first, then the most urgent, then the newest.
+    /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.
     pub fn list_alerts(&self, cx: &OpContext, scope: &str) -> Vec<AlertRow> {
         let (rights, now) = (cx.rights(), self.clock.now());
         let row = |alert: Alert| AlertRow {
@@ -84,25 +84,25 @@ impl Services {
         rows
     }
 
-    /// The last that ended.
+    /// Lists the most recently resolved alerts.
     pub async fn list_resolved_alerts(&self, cx: &OpContext, scope: &str) -> Result<Vec<Alert>> {
         Ok(self.store.resolved_alerts(&seen(cx, scope)).await?)
     }
 
-    /// Mutes, each with whether it may be ended.
+    /// Lists mutes, each with whether the caller may end it.
     pub fn list_mutes(&self, cx: &OpContext, scope: &str) -> Vec<(Mute, bool)> {
         let (scopes, rights, now, mutes) = (seen(cx, scope), cx.rights(), self.clock.now(), self.alerting.mutes.borrow().clone());
         let own = mutes.iter().filter(|mute| now < mute.until && touches(&scopes, &mute.on));
         own.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.on))).collect()
     }
 
-    /// How many fire unmuted within those scopes or around them.
+    /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
     pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
         let (alerts, now) = (self.alerting.alerts.borrow().clone(), self.clock.now());
         firing(&alerts, scopes).filter(|alert| self.alerting.muted_until(alert, now).is_none()).count() as u32
     }
 
-    /// The same for one ensemble.
+    /// Counts the unmuted firing alerts that affect one ensemble.
     pub(super) fn count_alerts_of(&self, name: &EnsembleName) -> u32 {
         self.count_alerts(&[Scope::Ensemble(name.clone())])
     }
@@ -122,7 +122,7 @@ fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a
     alerts.iter().filter(|alert| alert.resolved_at.is_none() && touches(scopes, &alert.on))
 }
 
-/// What may be seen of a part of the fleet; of all, where the text is none.
+/// Returns the parts of `scope` that the caller may view. An invalid scope means the whole fleet.
 fn seen(cx: &OpContext, scope: &str) -> Vec<Scope> {
     let asked = scope.parse().unwrap_or(Scope::Everything);
     cx.rights().scopes(Verb::View).iter().filter_map(|own| own.meet(asked.ensembles())).collect()

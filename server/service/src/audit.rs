@@ -1,4 +1,4 @@
-//! Reading the audit, and checking that it is whole.
+//! Reads the audit log and verifies its hash chain.
 
 use std::time::Duration;
 
@@ -14,13 +14,13 @@ use tokio::{sync::Semaphore, time::timeout};
 
 use super::Services;
 
-/// Events that an export reads at once.
+/// The number of events that an export reads per query.
 const PIECE: usize = 500;
-/// A page has a minute for its answer.
+/// Stays below the one minute that a page has to respond.
 const CHECKED_WITHIN: Duration = Duration::from_secs(50);
 
 impl Services {
-    /// One page of the audit, as far as the roles reach. What belongs to no ensemble is for those who may read all of it.
+    /// Lists one page of the events that the caller may read. Events without an ensemble need permission on the whole fleet.
     pub async fn list_audit(&self, cx: &OpContext, query: &AuditQuery) -> Result<AuditPage> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
         let chain = if query.check == CHAIN { Some(self.check_audit(cx).await?) } else { None };
@@ -28,13 +28,13 @@ impl Services {
         Ok(AuditPage { chain, can_check, ..self.store.list_audit(query, &scopes, self.clock.now()).await? })
     }
 
-    /// The next events for an export, and the number below which it goes on. Each piece is decided anew.
+    /// Returns the next batch of an export, and the event number below which to continue. Each batch is authorised again.
     pub async fn export_audit(&self, cx: &OpContext, query: &AuditQuery) -> Result<(Vec<AuditEvent>, Option<i64>)> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
         Ok(self.store.audit_piece(query, &scopes, PIECE).await?)
     }
 
-    /// Checks the whole chain, one check at a time: it reads every record.
+    /// Verifies the whole chain. Only one verification runs at a time, because it reads every record.
     pub async fn check_audit(&self, cx: &OpContext) -> Result<Chain> {
         static ONE: Semaphore = Semaphore::const_new(1);
         cx.authorize_within(Verb::AuditRead, &Scope::Everything)?;

@@ -1,5 +1,6 @@
-//! Copies of ensembles' znodes: which there are, which are due, and their files. A file holds whatever any credential opens, so only administrators of the
-//! ensemble may have it.
+//! Lists, schedules and downloads znode backups.
+//!
+//! A backup file holds everything that any credential can read, so only the ensemble's administrators may download it.
 
 mod check;
 mod file;
@@ -29,23 +30,21 @@ use super::{Services, ownership::may_see_deleted};
 
 const HOUR_MS: i64 = 3_600_000;
 
-/// A file for whoever asked.
+/// A file to send to the caller.
 pub struct Download {
-    /// What it is called.
     pub name: String,
-    /// Its size, where that is known.
+    /// The size, if known.
     pub bytes: Option<u64>,
-    /// Its bytes.
     pub content: Content<'static>,
 }
 
-/// The newest of each ensemble, as last read.
+/// A cache of each ensemble's latest backups.
 #[derive(Default)]
 pub struct KnownBackups(watch::Sender<Arc<HashMap<EnsembleName, Newest>>>);
 
 #[derive(Clone, Default)]
 struct Newest {
-    /// The span of time of the last one that is done.
+    /// The start of the period of the last successful backup.
     span: Option<i64>,
     last: Option<Backup>,
     complete_at: Option<Timestamp>,
@@ -53,7 +52,7 @@ struct Newest {
 }
 
 impl Services {
-    /// Reads them anew.
+    /// Reloads the cache of latest backups.
     pub async fn refresh_backups(&self) -> Result<()> {
         let mut known: HashMap<EnsembleName, Newest> = HashMap::new();
         for (name, span, backup) in self.store.newest_backups().await? {
@@ -77,11 +76,11 @@ impl Services {
         Ok(())
     }
 
-    /// Each ensemble that serves and has no backup for this span of time.
+    /// Returns the serving ensembles that have no backup for the current period.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
         let known = self.backups.0.borrow().clone();
         let now = self.clock.now();
-        // Another try in the same span would only meet the limit again.
+        // A retry in the same period would only hit the limit again.
         let met_limit = |name: &EnsembleName| {
             let failed =
                 known.get(name).and_then(|newest| newest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.span_at(name, now));
@@ -93,9 +92,9 @@ impl Services {
         serving.map(|status| status.name.clone()).filter(|name| is_due(name) && !met_limit(name)).collect()
     }
 
-    /// When the span begins. As a time, and not as a count, spans keep their order when their length is changed.
+    /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps periods ordered when their length changes.
     ///
-    /// An ensemble's first span begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
+    /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
     fn span_at(&self, name: &EnsembleName, at: Timestamp) -> i64 {
         let start = at.ms() - at.ms() % (i64::from(self.config.backup.every_hours) * HOUR_MS);
         start.max(self.lifetime_start(name).ms())
@@ -105,7 +104,7 @@ impl Services {
         self.is_of_present(name, backup.ensemble_uid.as_deref(), backup.at)
     }
 
-    /// The last backup of each ensemble that has one.
+    /// Returns the last backup of each ensemble that has one.
     pub fn last_backups(&self) -> Vec<LastBackup> {
         let known = self.backups.0.borrow().clone();
         let last = |(name, newest): (&EnsembleName, &Newest)| {
@@ -114,7 +113,7 @@ impl Services {
         known.iter().filter_map(last).collect()
     }
 
-    /// What an ensemble's page says; nothing where there are to be none.
+    /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and has no backup.
     pub(super) fn backups_of(&self, rights: &Rights, name: &EnsembleName) -> Option<Backups> {
         let Newest { last, failed, .. } = self.backups.0.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
@@ -123,7 +122,7 @@ impl Services {
         (self.is_backed_up(name) || last.is_some()).then_some(Backups { last, failed, can_download })
     }
 
-    /// Those of an ensemble, newest first. Administrators of the cluster also get those of deleted ensembles of its name.
+    /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted ensembles with the same name.
     pub async fn list_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Backup>> {
         cx.authorize(Verb::View, name)?;
         self.visible_backups(cx, name).await
@@ -136,7 +135,7 @@ impl Services {
         Ok(backups)
     }
 
-    /// Their page, which outlives the ensemble.
+    /// Loads the backups page, which outlives the ensemble.
     pub async fn open_backups(&self, cx: &OpContext, name: &EnsembleName) -> Result<BackupsPage> {
         let (backups, restores) = tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name))?;
         if backups.is_empty() {
@@ -159,7 +158,7 @@ impl Services {
         })
     }
 
-    /// The file of the one of that time, or of the newest.
+    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.
     pub async fn open_backup(&self, cx: &OpContext, name: &EnsembleName, at: &str) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, at).await?;
@@ -186,7 +185,7 @@ impl Services {
     }
 }
 
-/// Where the file of one lies in the archive.
+/// Returns the key of a backup's file in the archive.
 fn key(name: &EnsembleName, at: Timestamp) -> String {
     format!("{name}/{}", Backup::file(at))
 }

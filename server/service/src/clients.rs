@@ -1,4 +1,4 @@
-//! Who is connected to an ensemble. Its members are asked when somebody looks.
+//! Lists the clients connected to an ensemble. Members are queried on demand.
 
 mod shared;
 mod watches;
@@ -26,14 +26,14 @@ use tokio::time::{Instant, timeout};
 use self::shared::Shared;
 use super::Services;
 
-/// The time for one member to tell all.
+/// The timeout of each connection and query to a member.
 const LIMIT: Duration = Duration::from_secs(2);
-/// Znodes named of one session.
+/// The maximum number of ephemeral znodes listed per session.
 const NAMED: usize = 1_000;
-/// How old a list of clients may be.
+/// The maximum age of a cached client list.
 const MAX_AGE: Duration = Duration::from_secs(2);
 
-/// Recent answers of members.
+/// The members' recent responses.
 #[derive(Default)]
 pub struct RecentClients {
     sessions: Shared<Snapshot>,
@@ -50,7 +50,7 @@ struct Snapshot {
 }
 
 impl Services {
-    /// Everybody who is connected, with their pods and the znodes that would go with them.
+    /// Lists the connected clients with their pods, watch counts and ephemeral znodes.
     pub async fn list_clients(&self, cx: &OpContext, name: &EnsembleName) -> Result<Clients> {
         let mut clients = self.connected(cx, name, MAX_AGE).await?;
         self.name_pods(name, &mut clients.sessions).await;
@@ -58,7 +58,7 @@ impl Services {
         Ok(clients)
     }
 
-    /// Everybody who is connected. Their pods are not looked up: that is a question to Kubernetes for each address.
+    /// Lists the connected clients without resolving their pods, which would cost a Kubernetes request per address.
     async fn connected(&self, cx: &OpContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let places = self.places_of(name, &self.status_of(name)?.members);
@@ -92,7 +92,7 @@ impl Services {
         Snapshot { sessions, ephemerals, silent, most_per_address, at: self.clock.now() }
     }
 
-    /// Who holds an ephemeral znode, and how many more would go with them.
+    /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
     pub(super) async fn held(&self, cx: &OpContext, name: &EnsembleName, stat: &Stat) -> Held {
         let Some(owner) = &stat.ephemeral_owner else { return Held::Unknown };
         let asked_at = Instant::now();
@@ -114,7 +114,7 @@ impl Services {
         }
     }
 
-    /// Names the clients that hold places in a queue, where members tell of them.
+    /// Fills in the client of each queue entry whose session a member reports.
     pub(super) async fn name_clients(&self, cx: &OpContext, name: &EnsembleName, places: &mut [QueuePlace]) {
         let Ok(clients) = self.connected(cx, name, MAX_AGE).await else { return };
         let is_in_line = |client: &ClientSession| places.iter().any(|place| place.session == client.session);
@@ -135,7 +135,7 @@ impl Services {
         serving.map(place).collect()
     }
 
-    /// What a member tells, by its AdminServer or else by words at its client port.
+    /// Queries a member's connections through its AdminServer, falling back to four-letter words on the client port.
     async fn connected_to(&self, name: &EnsembleName, place: &Place, admin: Option<u16>) -> Option<Told> {
         let cluster = self.clusters.find(&name.cluster)?;
         let open = async |port: u16| timeout(LIMIT, cluster.open(&Place { port, ..place.clone() })).await.ok()?.ok();

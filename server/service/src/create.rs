@@ -1,4 +1,4 @@
-//! The create form: what can be chosen, what is wrong, and the review with every object that would be written. Nothing is written here.
+//! The create form: its options, its validation, and the review of every object that would be written. This module writes nothing.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ use super::{
 };
 
 impl Services {
-    /// The form with its faults; with `review=yes` and none of them, the plan. The first visit has no faults: nothing was typed yet.
+    /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first visit shows no errors.
     pub async fn get_create(&self, cx: &OpContext, form: CreateForm) -> Result<CreatePage> {
         let scopes = cx.authorize_somewhere(Verb::Create)?;
         let offer = self.offer_within(&scopes);
@@ -42,23 +42,22 @@ impl Services {
         Ok(CreatePage { offer, form, faults, plan })
     }
 
-    /// What can be chosen from, where the actor may create.
+    /// Returns the form's options within the scopes where the caller may create ensembles.
     pub fn get_offer(&self, cx: &OpContext) -> Result<CreateOffer> {
         Ok(self.offer_within(&cx.authorize_somewhere(Verb::Create)?))
     }
 
-    /// The form of a first ensemble, where the actor may create one.
+    /// Returns a prefilled form for a first ensemble, in a scope where the caller may create it.
     pub fn first_form(&self, cx: &OpContext) -> Result<CreateForm> {
         Ok(CreateForm::first(&self.get_offer(cx)?))
     }
 
-    /// The plan of a form that was sent whole; its first fault where it has any.
+    /// Plans the creation from a complete form. Fails with the first validation error.
     pub async fn plan_creation(&self, cx: &OpContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &named(form))?;
         self.review(form).await
     }
 
-    /// The plan of a form that has no faults.
     async fn review(&self, form: &CreateForm) -> Result<Plan> {
         match self.check(form, &self.offer()).await {
             Ok((name, spec)) => self.plan_create(name, spec).await,
@@ -69,14 +68,14 @@ impl Services {
         }
     }
 
-    /// What can be chosen from: clusters that answer, with their namespaces and storage classes, and the configured versions.
+    /// Returns the reachable clusters with their namespaces and storage classes, and the configured versions.
     fn offer(&self) -> CreateOffer {
         let answers = |cluster: &&Arc<Cluster>| cluster.state().ready && cluster.silent_since().is_none();
         let clusters = self.clusters.iter().filter(answers).map(|cluster| cluster.offer()).collect();
         CreateOffer { clusters, versions: self.config.versions.clone() }
     }
 
-    /// The same, of what may be created in.
+    /// Returns the options that overlap `scopes`.
     fn offer_within(&self, scopes: &[Scope]) -> CreateOffer {
         let mut offer = self.offer();
         let meets = |part: Scope| scopes.iter().any(|scope| scope.meet(&part).is_some());
@@ -88,7 +87,7 @@ impl Services {
         offer
     }
 
-    /// The check of a form that somebody typed: where they may not create, nothing is said of what is there.
+    /// Validates a form without revealing what exists outside `scopes`.
     async fn check_within(
         &self,
         form: &CreateForm,
@@ -113,7 +112,7 @@ impl Services {
         self.fits_kept(&name, &spec).await.map_or(Ok((name, spec)), |fault| Err(vec![fault]))
     }
 
-    /// Why the volumes that shall be taken over cannot be.
+    /// Returns the reason, if any, why the retained volumes cannot be adopted.
     async fn fits_kept(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<CreateFault> {
         let mut kept = self.clusters.find(&name.cluster).filter(|_| spec.takes_over)?.kept_of(name)?;
         kept.last_size = self.last_size(&kept).await;
@@ -124,7 +123,8 @@ impl Services {
         (!kept.fits(spec.members)).then_some(CreateFault { field: Field::Members, fault: FieldFault::KeptMembers { members } })
     }
 
-    /// A name that only the remains of an earlier ensemble take is told with all of them, and how they go.
+    /// Refines a "name taken" error if only the leftovers of an earlier ensemble hold the name, so that it lists them and says how to
+    /// remove them.
     fn with_what_is_left(&self, name: &EnsembleName, mut faults: Vec<CreateFault>) -> Vec<CreateFault> {
         let cluster = self.clusters.find(&name.cluster);
         let kept = cluster.filter(|cluster| cluster.taken_but_for_volumes(name).is_none()).and_then(|cluster| cluster.kept_of(name));
@@ -150,7 +150,7 @@ impl Services {
             offer.operators = cluster.acting_operators().await;
         }
         let kept = cluster.kept_of(&name).filter(|_| spec.takes_over);
-        // Where that cannot be asked the volumes are somebody's, for all that is known.
+        // If the lookup fails, assume that the volumes belong to something else.
         let is_known = match spec.driver {
             DriverKind::StatefulSet if kept.is_some() => cluster.knows_volumes(&name).await.unwrap_or(false),
             _ => true,
@@ -171,7 +171,7 @@ impl Services {
             pace: self.pace(),
             now: self.clock.now(),
         };
-        // In a namespace that is not there yet the API server refuses every dry run.
+        // The API server rejects every dry run in a namespace that doesn't exist yet.
         let can_try = site.namespace_exists;
         let mut plan = plan::create::plan(name, spec.clone(), site);
         if can_try && plan.verdict != PlanVerdict::Blocked {
@@ -181,13 +181,12 @@ impl Services {
         Ok(sealed(plan))
     }
 
-    /// Whether an ensemble of the cluster runs the image, so that some node has it.
+    /// Returns whether an ensemble in the cluster runs the image, in which case some node has it.
     pub(super) fn image_seen(&self, cluster: &str, image: &str) -> bool {
         self.present.all_observed().iter().any(|observed| observed.name.cluster == cluster && observed.image.as_deref() == Some(image))
     }
 }
 
-/// The name that a form asks for.
 pub(super) fn named(form: &CreateForm) -> EnsembleName {
     EnsembleName::new(form.cluster.trim(), form.namespace.trim(), form.name.trim())
 }

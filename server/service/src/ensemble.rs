@@ -1,4 +1,4 @@
-//! One ensemble: its status from memory, what can be done to it, and its newest operations.
+//! The ensemble page: the in-memory status, the available actions and the latest operations.
 
 use std::sync::Arc;
 
@@ -16,14 +16,14 @@ use menagerie_model::{
 
 use super::{Services, objects::hideable, plan::verb};
 
-/// Operations on an ensemble's page.
+/// The number of operations on an ensemble's page.
 const NEWEST: u32 = 5;
 
 impl Services {
-    /// One ensemble. Without Postgres the page stands without its operations.
+    /// Loads an ensemble's page. Omits the operations if Postgres is unavailable.
     pub async fn get_ensemble(&self, cx: &OpContext, name: &EnsembleName) -> Result<EnsemblePage> {
         cx.authorize(Verb::View, name)?;
-        // Objects that turned out to be a part of another ensemble lead to it.
+        // Objects that turned out to be part of another ensemble resolve to that ensemble.
         let whole = self.present.whole_of(name);
         let name = &whole;
         cx.authorize(Verb::View, name)?;
@@ -62,7 +62,7 @@ impl Services {
         })
     }
 
-    /// The newest status, or that there is none.
+    /// Returns the latest status, or an error if the ensemble is unknown.
     pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
         self.present
             .board
@@ -72,7 +72,7 @@ impl Services {
     }
 }
 
-/// What the roles do not give comes before every other reason, but for that it is no deed of now.
+/// Blocks an action that the caller lacks permission for. This overrides every other reason, unless the action is not currently offered.
 fn granted(ability: Ability, rights: &Rights, name: &EnsembleName) -> Ability {
     let verb = verb(ability.action);
     if rights.may(verb, name) || !ability.is_offered() {

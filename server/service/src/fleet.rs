@@ -1,4 +1,4 @@
-//! The fleet: from memory alone. Open operations are kept in memory by `task::open_operations`, so a page costs no query.
+//! Lists the fleet from memory. `task::open_operations` caches the open operations, so a page costs no query.
 
 mod recent;
 
@@ -20,31 +20,30 @@ pub use self::recent::Recent;
 pub(super) use self::recent::{Asked, Ground};
 use super::Services;
 
-/// Fleet pages that were just made, by query and whether ensembles may be created.
+/// Recently built fleet pages, keyed by the query and by whether the caller may create ensembles.
 pub type RecentPages = Recent<(FleetQuery, bool), Shared<FleetPage>>;
 
-/// Which piece of the list: ensembles after a name, in order of name.
+/// A request for one page of the list: the ensembles after a name, ordered by name.
 pub struct Piece<'a> {
     pub query: &'a FleetQuery,
     pub after: Option<&'a EnsembleName>,
     pub limit: usize,
 }
 
-/// What changed on the board.
+/// Changes to the status table since a revision.
 pub struct FleetChanges {
-    /// The board's revision when this was read.
+    /// The status table's revision at the time of reading.
     pub revision: u64,
     /// Rows that changed.
     pub rows: Vec<FleetRow>,
-    /// Every ensemble that may be seen.
     pub visible: Visible,
 }
 
-/// Ensembles that may be seen, each with the operation that holds it.
+/// The ensembles visible to a caller, each with its open operation.
 pub type Visible = BTreeMap<EnsembleName, Option<OperationId>>;
 
 impl Services {
-    /// One page of the fleet.
+    /// Returns one page of the fleet.
     pub fn list_fleet(&self, cx: &OpContext, query: &FleetQuery) -> Result<Shared<FleetPage>> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
@@ -57,7 +56,7 @@ impl Services {
         }))
     }
 
-    /// A piece of the list and how many match in all, as `answer` puts it. `what` tells pieces apart.
+    /// Passes one page of the list and the total number of matches to `respond`, and caches the result. `key` must identify the page.
     pub fn list_ensembles<K, V>(
         &self,
         cx: &OpContext,
@@ -82,7 +81,7 @@ impl Services {
         })
     }
 
-    /// What an answer about those scopes is made of now.
+    /// Returns the current inputs of a response about these scopes.
     pub(super) fn ground(&self, scopes: &[Scope]) -> Ground {
         Ground {
             changed: self.present.board.changed(),
@@ -92,7 +91,7 @@ impl Services {
         }
     }
 
-    /// What differs from what was known at a revision, as far as it may be seen.
+    /// Returns the changes since a revision that are visible to the caller.
     pub fn fleet_changes(&self, cx: &OpContext, since: u64, known: &Visible) -> FleetChanges {
         let scopes = cx.rights().scopes(Verb::View);
         let open = self.open_operations.borrow().clone();
@@ -108,19 +107,19 @@ impl Services {
         FleetChanges { revision, rows, visible }
     }
 
-    /// The ensembles that may be seen now.
+    /// Returns the ensembles currently visible to the caller.
     pub fn fleet_visible(&self, cx: &OpContext) -> Visible {
         let open = self.open_operations.borrow().clone();
         let statuses = self.visible(&cx.rights().scopes(Verb::View));
         statuses.iter().map(|status| (status.name.clone(), held(open.as_deref(), &status.name))).collect()
     }
 
-    /// Whether every cluster has been read once, or is known not to answer.
+    /// Returns whether every cluster has either been read once or is known to be unreachable.
     pub fn knows_every_cluster(&self) -> bool {
         self.clusters.iter().map(|cluster| cluster.state()).all(|state| state.ready || state.silent_since.is_some())
     }
 
-    /// The ensembles within those scopes: what may not be seen is neither listed nor counted.
+    /// Returns the ensembles within `scopes`. Others must be neither listed nor counted.
     pub(super) fn visible(&self, scopes: &[Scope]) -> Vec<Arc<EnsembleStatus>> {
         let mut statuses = self.present.board.statuses();
         if !scopes.contains(&Scope::Everything) {
@@ -129,7 +128,7 @@ impl Services {
         statuses
     }
 
-    /// The clusters in which anything may be seen.
+    /// Returns the clusters that overlap `scopes`.
     pub(super) fn cluster_states(&self, scopes: &[Scope]) -> Vec<ClusterState> {
         let states = self.clusters.iter().map(|cluster| cluster.state());
         states.filter(|state| scopes.iter().any(|scope| scope.meet(&Scope::Cluster(state.name.clone())).is_some())).collect()

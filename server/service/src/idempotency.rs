@@ -1,4 +1,4 @@
-//! A request under the caller's own key is carried out once: who takes the key carries it out, who comes second waits for its answer.
+//! Runs a request with an `Idempotency-Key` only once. The first request claims the key, and duplicates wait for its response.
 
 use std::time::Duration;
 
@@ -13,19 +13,18 @@ use tokio::time::{Instant, sleep};
 
 use crate::Services;
 
-/// How long the second of two at once waits for the first.
+/// The longest that a duplicate waits for the first request.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// What became of the same request before.
+/// The outcome of an earlier request with the same key.
 pub enum Earlier {
-    /// It was answered.
     Answered(KeptAnswer),
-    /// It has begun an operation, and its panel ended before the answer was kept.
+    /// The request started an operation, but its replica stopped before storing the response.
     Begun(OperationId),
 }
 
 impl Services {
-    /// Takes a key for the request of this hash. Nothing: it is the caller's to carry out.
+    /// Claims a key for the request with this hash. Returns `None` if the caller should run the request.
     pub async fn take_key(&self, cx: &OpContext, key: &str, hash: &[u8; 32]) -> Result<Option<Earlier>> {
         let until = Instant::now() + PATIENCE;
         loop {
@@ -42,12 +41,12 @@ impl Services {
         }
     }
 
-    /// Keeps the answer for whoever asks the same again.
+    /// Stores the response for replay to duplicates.
     pub async fn keep_answer(&self, cx: &OpContext, key: &str, answer: &KeptAnswer) -> Result<()> {
         Ok(self.store.keep_answer(cx.account(), key, answer).await?)
     }
 
-    /// Gives a key back: trying again may end better.
+    /// Releases a key after a failure that a retry might overcome.
     pub async fn give_key_back(&self, cx: &OpContext, key: &str) -> Result<()> {
         Ok(self.store.give_key_back(cx.account(), key).await?)
     }

@@ -1,4 +1,8 @@
-//! The one layer of rules behind every door: authorize, load, decide, act, record, in that order. One file a noun.
+//! The use cases behind pages, REST and background tasks. Each one authorises, loads, decides, acts and records, in that order.
+//!
+//! [`Services`] is the entry point, with one module per resource. [`Components`] holds the shared connections and state.
+//!
+//! This crate must not depend on the HTTP layer, the pages or the background tasks.
 
 pub mod access;
 pub mod account;
@@ -37,7 +41,7 @@ use menagerie_core::{clock::Clock, config::Config};
 use menagerie_integrations::archive::Archive;
 use menagerie_kubernetes::Clusters;
 use menagerie_model::Timestamp;
-/// Open operations by ensemble; nothing when Postgres does not answer.
+/// Open operations by ensemble, or `None` while Postgres is unavailable.
 pub use menagerie_state::OpenOperations;
 use menagerie_state::{Present, metrics::Metrics};
 use menagerie_store::Store;
@@ -67,56 +71,53 @@ impl Deref for Services {
 
 /// The connections and state that all services share.
 pub struct Components {
-    /// As read at start.
+    /// The configuration as read at startup.
     pub config: Config,
-    /// Time.
     pub clock: Clock,
-    /// Postgres.
     pub store: Store,
-    /// People and their web sessions.
+    /// Accounts and their web sessions.
     pub accounts: Arc<account::Accounts>,
     /// The configured Kubernetes clusters.
     pub clusters: Clusters,
-    /// What is known of every ensemble.
+    /// The in-memory state of every ensemble.
     pub present: Arc<Present>,
-    /// Fleet pages that were just made.
+    /// Recently built fleet pages.
     pub recent_pages: fleet::RecentPages,
-    /// Counts around every page that were just made.
+    /// Recently computed counts for the frame of every page.
     pub recent_counts: viewer::RecentCounts,
-    /// What members said about their clients a moment ago.
+    /// The members' recent reports about their clients.
     pub recent_clients: clients::RecentClients,
-    /// What is counted.
     pub metrics: Arc<Metrics>,
-    /// Actions of OpenSaola that it may have collected since, kept fresh by `task::actions`.
+    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `task::actions`.
     pub kept_actions: package::KeptActions,
-    /// What people noted, kept fresh by `task::notes`.
+    /// Users' notes, refreshed by `task::notes`.
     pub notes: note::Notes,
-    /// Alerts, mutes and thresholds, kept fresh by `task::alerts`.
+    /// Alerts, mutes and thresholds, refreshed by `task::alerts`.
     pub alerting: alert::Alerting,
-    /// Credentials for ensembles, kept fresh by `task::notes`.
+    /// Ensemble credentials, refreshed by `task::notes`.
     pub credentials: access::Credentials,
-    /// Copies of znodes, kept fresh by `task::backups`.
+    /// The latest backups, refreshed by `task::backups`.
     pub backups: backup::KnownBackups,
-    /// Where their files are; nothing where none are made.
+    /// Storage for backup files, or `None` if backups are disabled.
     pub archive: Option<Box<dyn Archive>>,
-    /// Client sessions of those who browse.
+    /// ZooKeeper sessions of users who browse znodes.
     pub browsing: Browsing,
-    /// Event streams that are open.
+    /// Open event streams.
     pub streams: stream::Streams,
-    /// Kept fresh by `task::open_operations`.
+    /// Refreshed by `task::open_operations`.
     pub open_operations: watch::Sender<OpenOperations>,
-    /// Why Postgres cannot be used, as far as that is known.
+    /// The reason why Postgres is unusable, if known.
     pub database_fault: watch::Sender<Option<String>>,
-    /// Wakes that loop and the engine: an operation was asked for, changed or ended.
+    /// Wakes `task::open_operations` and the engine when an operation is requested, changes or ends.
     pub operations_wake: Notify,
-    /// When this panel started.
+    /// This replica's start time.
     pub started: Timestamp,
-    /// Cancelled when the panel stops.
+    /// Cancelled on shutdown.
     pub stop: CancellationToken,
 }
 
 impl Services {
-    /// Says that an operation was asked for, changed or ended.
+    /// Signals that an operation was requested, changed or ended.
     pub fn operations_changed(&self) {
         self.operations_wake.notify_waiters();
     }

@@ -1,4 +1,4 @@
-//! The logs of members, read from Kubernetes when somebody asks. No more than a page of each is held at a time.
+//! Reads members' logs from Kubernetes on demand. Holds at most one page of each log in memory.
 
 mod filter;
 mod source;
@@ -30,13 +30,13 @@ use self::{
 };
 use super::{Services, backup::Download};
 
-/// One slow node does not keep the logs of the others back for longer.
+/// The longest that one slow node may delay the other members' logs.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// Bytes of a download that are sent together.
+/// The chunk size of a download.
 const PIECE: usize = 64 << 10;
 
 impl Services {
-    /// The newest entries that match.
+    /// Returns the newest matching entries.
     pub async fn read_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
         let (status, filter, read_at) = (self.status_of(name)?, Filter::of(query)?, self.clock.now());
@@ -47,7 +47,7 @@ impl Services {
         for (source, read) in sources.iter().zip(read) {
             match read.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
                 Ok(entries) => page.add(entries),
-                // Kubernetes removes containers that have ended.
+                // Kubernetes garbage-collects terminated containers.
                 Err(_) if source.previous => {}
                 Err(error) => page.unread.push((source.member.pod.clone(), error.to_string())),
             }
@@ -58,7 +58,7 @@ impl Services {
         Ok(page)
     }
 
-    /// All entries that match as a file, oldest first. Its first lines name the logs that are missing.
+    /// Exports all matching entries as a file, oldest first. Its first lines name the logs that could not be read.
     pub async fn export_logs(&self, cx: &OpContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
         cx.authorize(Verb::LogRead, name)?;
         let (status, filter) = (self.status_of(name)?, Filter::of(query)?);
@@ -77,7 +77,7 @@ impl Services {
         })
     }
 
-    /// Only the ensemble's own pods can be named.
+    /// Returns the containers to read. `pod` must be empty or one of the ensemble's pods.
     fn log_sources<'a>(&'a self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
         let (cluster, namespace) = (self.cluster(&status.name.cluster)?, &status.name.namespace);
         let refused = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
@@ -117,7 +117,8 @@ fn merged(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
     })
 }
 
-/// While a container waits for its restart, Kubernetes gives its log both as the present and as the previous one.
+/// Takes the oldest entry and drops its duplicates. While a container waits to restart, Kubernetes serves its log as both the current and
+/// the previous one.
 fn take_oldest(heads: &mut [Option<LogEntry>]) -> Option<LogEntry> {
     let oldest = heads.iter().flatten().min_by_key(|entry| entry.key())?.clone();
     for head in heads {

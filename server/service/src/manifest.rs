@@ -1,4 +1,4 @@
-//! An object of an ensemble, whole. Only those that the ensemble's own status names can be asked for.
+//! Reads the manifests of an ensemble's objects. Only objects listed in the ensemble's status can be requested.
 
 mod secrets;
 
@@ -16,7 +16,7 @@ use menagerie_model::{
 use super::Services;
 
 impl Services {
-    /// One object as text.
+    /// Returns one object as YAML, with secrets masked.
     pub async fn get_manifest(&self, cx: &OpContext, name: &EnsembleName, query: &ManifestQuery) -> Result<Manifest> {
         let (objects, object) = self.object_of(cx, name, query)?;
         let seen = self.read_object(name, &object).await?;
@@ -24,7 +24,7 @@ impl Services {
         Ok(Manifest { ensemble: name.clone(), objects, object, resource_version: seen.resource_version, yaml, read_at: self.clock.now() })
     }
 
-    /// All objects of the ensemble, and the one that is asked for; the first where none is named.
+    /// Returns all of the ensemble's objects, and the requested one, which defaults to the first.
     fn object_of(&self, cx: &OpContext, name: &EnsembleName, query: &ManifestQuery) -> Result<(Vec<ObjectRef>, ObjectRef)> {
         cx.authorize(Verb::View, name)?;
         let objects = ObjectRef::all(&*self.status_of(name)?);

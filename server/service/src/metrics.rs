@@ -1,11 +1,13 @@
-//! What is known now, as Prometheus reads it. It is for whoever runs the panel: no roles apply, so no door for people may lead here.
+//! Exports the current state as Prometheus metrics.
+//!
+//! They are meant for those who operate Menagerie. No permissions are checked, so no user-facing endpoint may serve them.
 
 use menagerie_state::metrics::Snapshot;
 
 use super::Services;
 
 impl Services {
-    /// Everything that is counted.
+    /// Renders all metrics in the Prometheus exposition format.
     pub fn exposition(&self) -> String {
         let statuses = self.present.board.statuses();
         let clusters = self.clusters.iter().map(|cluster| cluster.state()).collect();

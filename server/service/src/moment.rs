@@ -1,12 +1,12 @@
-//! A time as people type it, browsers send it and links carry it.
+//! Parses times as users type them, browsers submit them and links carry them.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::error::AppError;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
-/// Nothing for an empty field. Without an offset it is UTC, as all times on pages are.
+/// Parses a time, or returns `None` for an empty field. Defaults to UTC, like all times on pages.
 pub(super) fn moment(field: &str, typed: &str) -> Result<Option<OffsetDateTime>> {
-    // A `+` that was not escaped in an address arrives as a space.
+    // An unescaped `+` in a URL arrives as a space.
     let text: String = typed
         .trim()
         .trim_end_matches(" UTC")

@@ -1,4 +1,4 @@
-//! What people note: findings that they accept, and views of the fleet. Kept in memory, so that no page asks Postgres for them.
+//! Users' notes: accepted findings and saved fleet views. They are cached, so that no page queries Postgres for them.
 
 mod finding;
 mod view;
@@ -12,7 +12,7 @@ use tokio::sync::watch;
 
 use super::Services;
 
-/// Both, as last read.
+/// Cached accepted findings and saved views.
 #[derive(Default)]
 pub struct Notes {
     accepted: watch::Sender<Arc<Vec<Acceptance>>>,
@@ -20,7 +20,7 @@ pub struct Notes {
 }
 
 impl Services {
-    /// Reads them anew. A change of one's own counts at once, another replica's when the loop comes by.
+    /// Reloads the cache. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_notes(&self) -> Result<()> {
         let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
         let current = accepted.filter(|(accepted, written_at)| *written_at >= self.lifetime_start(&accepted.ensemble));

@@ -1,4 +1,4 @@
-//! What is there of ZooKeeper beside the ensembles that are shown, and what can be done about it: each change is recorded before it is made.
+//! ZooKeeper objects outside the listed ensembles, and the actions on them. Each change is audited before it is made.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ use super::{Services, operation::invalid, package::Settled, recorded::Change};
 const DELETE_SECRET: Permission = Permission::of("delete", "", "secrets");
 
 impl Services {
-    /// Volumes that ensembles left and StatefulSets that are not shown, where anything may be seen.
+    /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the caller's scopes.
     pub async fn list_objects(&self, cx: &OpContext) -> ObjectsPage {
         let rights = cx.rights();
         let kept = self.clusters.iter().flat_map(|cluster| cluster.kept_volumes()).filter(|kept| rights.may(Verb::View, &kept.ensemble));
@@ -64,7 +64,7 @@ impl Services {
         u16::try_from(deletion.plan.now.voters.len()).ok().filter(|_| is_certain)
     }
 
-    /// What a deed would change.
+    /// Lists the objects that an action would change.
     pub fn plan_object(&self, cx: &OpContext, name: &EnsembleName, deed: ObjectDeed) -> Result<ObjectPlan> {
         cx.authorize(verb(deed), name)?;
         let cluster = self.clusters.find(&name.cluster);
@@ -86,7 +86,7 @@ impl Services {
         Ok(ObjectPlan { ensemble: name.clone(), deed, objects })
     }
 
-    /// Does it. Data is only deleted where its ensemble's name was typed.
+    /// Runs the action. To delete data, a confirmation must match the ensemble's name.
     pub async fn change_object(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -113,7 +113,8 @@ impl Services {
     }
 }
 
-/// The StatefulSets of an ensemble that is shown for their looks: what an operator declares, or this panel made, is one.
+/// Returns the StatefulSets of an ensemble that was detected heuristically. An ensemble declared by an operator or created by Menagerie
+/// cannot be hidden.
 pub(super) fn hideable(status: &EnsembleStatus) -> Vec<String> {
     let sets = status.chain.iter().filter(|layer| layer.kind == "StatefulSet" && status.layout == Layout::Other);
     sets.map(|layer| layer.name.clone()).collect()
@@ -134,7 +135,7 @@ async fn carried_out(cluster: &Cluster, plan: &ObjectPlan) -> Result<Settled> {
         }
     }
     if plan.deed == ObjectDeed::Remove {
-        // What the ensemble had beside its volumes opens nothing any more.
+        // Without the volumes, the ensemble's Secret and other remaining objects are useless.
         cluster.delete_beside(name, cluster.lacks(&[DELETE_SECRET], namespace).is_empty()).await.map_err(failed)?;
     }
     Ok(Settled::Done)

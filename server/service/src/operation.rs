@@ -1,5 +1,7 @@
-//! Asking for a change, and reading what became of it. The operation and its audit row are committed before anything is touched; a refusal
-//! is audited, too. What the change consists of is the plan's business, carrying it out the engine's.
+//! Requests operations and reads their outcomes.
+//!
+//! An operation and its audit record are committed before anything is changed, and refusals are audited too. The plan defines the change,
+//! and the engine executes it.
 
 mod confirm;
 mod refuse;
@@ -29,7 +31,7 @@ pub(super) use self::confirm::{checked, invalid};
 use super::{Services, create::named, plan::verb};
 
 impl Services {
-    /// Asks for a change that was planned with this fingerprint; without one, as it is planned now.
+    /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
     pub async fn request(
         &self,
         cx: &OpContext,
@@ -43,7 +45,7 @@ impl Services {
         self.audited(cx, action, name, reason, asked).await
     }
 
-    /// The same for a number of voters as a person typed it.
+    /// Requests scaling, after parsing the number of voters from user input.
     pub async fn request_scale(
         &self,
         cx: &OpContext,
@@ -61,7 +63,7 @@ impl Services {
         }
     }
 
-    /// Asks for a deletion or a stop that a person confirmed by typing the ensemble's name; what is left of a member goes by the name of its pod.
+    /// Requests a deletion or stop that the user confirmed by typing the ensemble's name. Replacing a member takes its pod's name instead.
     pub async fn request_typed(
         &self,
         cx: &OpContext,
@@ -80,7 +82,7 @@ impl Services {
         self.audited(cx, intent.action(), name, reason, asked).await
     }
 
-    /// Whether scaling the ensemble as it is now must be confirmed by typing its name.
+    /// Returns whether scaling the ensemble from its current state must be confirmed by typing its name.
     pub fn scale_needs_typed_name(&self, name: &EnsembleName, to: u16) -> bool {
         self.status_of(name).is_ok_and(|status| menagerie_model::plan::scale::needs_typed_name(&status.strip, to))
     }
@@ -94,7 +96,7 @@ impl Services {
         member.unwrap_or_else(|| name.name.clone())
     }
 
-    /// Asks for a new ensemble as reviewed with this fingerprint.
+    /// Requests the creation of the ensemble that was reviewed with this fingerprint.
     pub async fn request_create(&self, cx: &OpContext, form: &CreateForm, reason: &str, fingerprint: Option<&str>) -> Result<OperationId> {
         let name = named(form);
         let asked = async {
@@ -105,7 +107,7 @@ impl Services {
         self.audited(cx, ActionKind::Create, &name, reason, asked).await
     }
 
-    /// Asks an open operation to pause, go on or end. It is carried out between two steps.
+    /// Requests that an open operation pause, continue or abort. This takes effect between two steps.
     pub async fn wish(&self, cx: &OpContext, id: &OperationId, wish: OperationWish) -> Result<()> {
         let operation = self.visible_operation(cx, id).await?;
         cx.authorize(verb(operation.row.action), &operation.row.ensemble)?;
@@ -127,7 +129,7 @@ impl Services {
         Err(Error::new(refused, format!("could not ask operation {id} to {}", wish.key())))
     }
 
-    /// One operation, with its ensemble as it is now.
+    /// Returns an operation with its ensemble's current status.
     pub async fn get_operation(&self, cx: &OpContext, id: &OperationId) -> Result<OperationPage> {
         let operation = self.visible_operation(cx, id).await?;
         let status = self.present.board.find(&operation.row.ensemble).map(|row| (*row.status).clone());
@@ -136,7 +138,7 @@ impl Services {
         Ok(OperationPage { operation, status, way_out, now: self.clock.now() })
     }
 
-    /// Operations below an id, newest first.
+    /// Lists the operations with an ID lower than `below`, newest first.
     pub async fn operations_below(
         &self,
         cx: &OpContext,
@@ -147,13 +149,13 @@ impl Services {
         Ok(self.store.operations_below(query, &cx.rights().scopes(Verb::View), below, limit).await?)
     }
 
-    /// One page of operations.
+    /// Lists one page of operations.
     pub async fn list_operations(&self, cx: &OpContext, query: &OperationQuery) -> Result<OperationsPage> {
         let scopes = cx.rights().scopes(Verb::View);
         Ok(self.store.list_operations(query, &scopes, self.clock.now()).await?)
     }
 
-    /// An operation, if its ensemble may be seen; else it is not there.
+    /// Returns an operation. Reports it as not found if the caller cannot view its ensemble.
     async fn visible_operation(&self, cx: &OpContext, id: &OperationId) -> Result<menagerie_model::Operation> {
         let none = || Error::new(AppError::NoOperation { id: id.0.clone() }, format!("could not find operation `{id}`"));
         let operation = self.store.find_operation(id).await?.ok_or_else(none)?;

@@ -1,5 +1,6 @@
-//! Packages of OpenSaola: listed from memory; changed one at a time, each change recorded before it is sent and after it is done. They belong to a
-//! whole cluster, and so do the rights to change them.
+//! OpenSaola packages. They are listed from memory and changed one at a time, with an audit record before and after each change.
+//!
+//! Packages are cluster-wide, so changing them takes a cluster-wide permission.
 
 mod archive;
 mod check;
@@ -35,7 +36,7 @@ pub use update::ConfirmedUpdate;
 use super::{Services, operation::invalid};
 
 impl Services {
-    /// The packages of the clusters in which anything may be seen, with those of their users that may be seen.
+    /// Lists the packages of the clusters that overlap the caller's scopes, with the visible ensembles that use them.
     pub fn list_packages(&self, cx: &OpContext) -> PackagesPage {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
@@ -65,7 +66,7 @@ impl Services {
         PackagesPage { clusters }
     }
 
-    /// Lists the same, and reads from Kubernetes which operators only wait for a lock.
+    /// Like [`Self::list_packages`], but also reads from Kubernetes which operators are only waiting for a lock.
     pub async fn list_packages_with_locks(&self, cx: &OpContext) -> PackagesPage {
         let mut page = self.list_packages(cx);
         for listed in &mut page.clusters {
@@ -76,20 +77,20 @@ impl Services {
         page
     }
 
-    /// A cluster's packages, with the actions on what may be seen.
+    /// Returns a cluster's packages, with the OpenSaola actions on ensembles within `scopes`.
     fn with_actions(&self, cluster: &Cluster, scopes: &[Scope]) -> ClusterPackages {
         let actions = self.actions(cluster, |action| scopes.iter().any(|scope| scope.covers(&action.ensemble)));
         ClusterPackages { actions, ..cluster.packages() }
     }
 
-    /// A cluster whose packages the actor may change.
+    /// Returns the cluster if the caller may change its packages.
     fn packages_of(&self, cx: &OpContext, cluster: &str) -> Result<&Arc<Cluster>> {
         cx.authorize_within(Verb::Package, &Scope::Cluster(cluster.to_owned()))?;
         let none = || Error::new(AppError::NoCluster { cluster: cluster.to_owned() }, format!("could not find cluster `{cluster}`"));
         self.clusters.find(cluster).ok_or_else(none)
     }
 
-    /// The same, where it has OpenSaola.
+    /// Like [`Self::package_cluster`], but also requires OpenSaola to be installed.
     fn with_platform(&self, cx: &OpContext, cluster: &str) -> Result<&Arc<Cluster>> {
         let cluster = self.packages_of(cx, cluster)?;
         match cluster.packages().lacks {
@@ -99,7 +100,6 @@ impl Services {
     }
 }
 
-/// What a write that was not done means for a package.
 fn refused(cluster: &Cluster, package: &str, error: WriteError) -> Error {
     let kind = match &error {
         WriteError::Silent { .. } => AppError::ClusterSilent { cluster: cluster.name().to_owned() },

@@ -1,4 +1,4 @@
-//! What a change would do: the pure plan on the newest status, then what Kubernetes says to a dry run of its first write. Nothing is written.
+//! Plans changes without writing anything: runs the pure planner on the latest status, then a Kubernetes dry run of the first write.
 
 mod abilities;
 mod asked;
@@ -31,7 +31,7 @@ use self::asked::Asked;
 use super::Services;
 
 impl Services {
-    /// What a change of an ensemble would do. A creation is planned from its form: [`Services::get_create`].
+    /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
     pub async fn plan(&self, cx: &OpContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         cx.authorize(verb(intent.action()), name)?;
         self.forget_ended(name).await;
@@ -41,12 +41,12 @@ impl Services {
             self.look_before(&mut plan).await;
             self.dry_run(&mut plan).await?;
         }
-        // Worth knowing, and nothing to wait for: without Postgres the plan is shown all the same.
+        // Only informative, so the plan doesn't fail without Postgres.
         plan.last = self.store.last_time(name, intent.action()).await.ok().flatten();
         Ok(sealed(plan))
     }
 
-    /// What a restart would do by somebody, and who else could do it.
+    /// Plans a restart with the given method, and lists the other methods.
     pub async fn get_restart(&self, cx: &OpContext, name: &EnsembleName, by: RestartBy) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::Restart { by }).await?;
         let (status, observed) = self.known(name)?;
@@ -54,7 +54,7 @@ impl Services {
         Ok(RestartPage { driver: status.driver, plan, ways })
     }
 
-    /// The pure part, on what is in memory and on what was asked for it.
+    /// Runs the pure planner on the in-memory state and the fetched inputs.
     fn plan_now(&self, name: &EnsembleName, intent: &Intent, asked: &Asked) -> Result<Plan> {
         let (status, observed) = self.known(name)?;
         let running = self.running_on(name);
@@ -75,7 +75,7 @@ impl Services {
         }
     }
 
-    /// What stands in the way of an operation that runs, whose own hold on the ensemble is none.
+    /// Returns what blocks a running operation, ignoring its own lock on the ensemble.
     pub fn obstacle(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
         let missing = self.missing_for(&status.name, intent, status.driver);
         let situation = self.situation(status, observed, None, &missing);
@@ -96,34 +96,34 @@ impl Services {
         }
     }
 
-    /// The StatefulSet after which the pods are named: an operator may call it otherwise than its own object.
+    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
     pub fn stateful_set(&self, name: &EnsembleName) -> String {
         let observed = self.present.observed(name);
         observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
     }
 
-    /// The operation that holds an ensemble, as last read.
+    /// Returns the ensemble's open operation, from the cache.
     pub(super) fn running_on(&self, name: &EnsembleName) -> Option<OperationId> {
         self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))
     }
 
-    /// The nodes of a cluster, where they are seen.
+    /// Returns a cluster's nodes, if Menagerie can read them.
     pub(super) fn nodes(&self, cluster: &str) -> Option<Vec<Node>> {
         self.clusters.find(cluster)?.nodes()
     }
 
-    /// How long the engine waits and watches.
+    /// Returns the engine's configured waiting and observation times.
     pub(super) fn pace(&self) -> Pace {
         Pace { steady_s: self.config.operation.steady_s, watch_s: self.config.operation.watch_s }
     }
 
-    /// The Kubernetes cluster of that name, as long as it is configured.
+    /// Returns a cluster, or an error if it is no longer configured.
     pub(super) fn cluster(&self, name: &str) -> Result<&Arc<Cluster>> {
         let none = || Error::new(AppError::ClusterSilent { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
         self.clusters.find(name).ok_or_else(none)
     }
 
-    /// The newest status and objects of an ensemble, or that there is none.
+    /// Returns an ensemble's latest status and objects, or an error if it is unknown.
     pub(super) fn known(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
         let status = self.status_of(name)?;
         let observed = self.present.observed(name);
@@ -131,12 +131,12 @@ impl Services {
         Ok((status, observed.ok_or_else(gone)?))
     }
 
-    /// What Kubernetes is known not to give the panel of what an action needs there.
+    /// Returns the Kubernetes permissions that an action needs and that Menagerie is known to lack.
     pub(super) fn missing(&self, name: &EnsembleName, action: ActionKind, driver: DriverKind) -> Vec<Permission> {
         self.clusters.find(&name.cluster).map(|cluster| cluster.missing(action, driver, &name.namespace)).unwrap_or_default()
     }
 
-    /// The same for a wish, where it says who shall do it.
+    /// Like [`Self::missing_permissions`], but accounts for the restart method.
     fn missing_for(&self, name: &EnsembleName, intent: &Intent, driver: DriverKind) -> Vec<Permission> {
         match intent {
             Intent::Restart { by: by @ (RestartBy::Owner | RestartBy::Annotation) } => {
@@ -178,7 +178,6 @@ impl Services {
     }
 }
 
-/// The verb that a deed needs.
 pub(super) const fn verb(action: ActionKind) -> Verb {
     match action {
         ActionKind::Create => Verb::Create,
@@ -186,18 +185,18 @@ pub(super) const fn verb(action: ActionKind) -> Verb {
         ActionKind::Restart => Verb::Restart,
         ActionKind::Delete => Verb::Delete,
         ActionKind::Upgrade => Verb::Upgrade,
-        // Both change what members are started with.
+        // Both change how members are started.
         ActionKind::Configure | ActionKind::PodTemplate => Verb::Configure,
         ActionKind::Stop => Verb::Stop,
         ActionKind::Start => Verb::Start,
-        // Whoever may upgrade may also take an upgrade back that came to nothing.
+        // A user who may upgrade may also roll back a failed upgrade.
         ActionKind::Repair => Verb::Upgrade,
-        // Whoever may take members away with their volumes may also fill one anew.
+        // A user who may remove members with their volumes may also rebuild one.
         ActionKind::Replace => Verb::Scale,
     }
 }
 
-/// The plan with its fingerprint: SHA-256 over all of it that matters to the person who confirms it.
+/// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who confirms it.
 pub(super) fn sealed(mut plan: Plan) -> Plan {
     let essence = serde_json::to_vec(&plan.essence()).unwrap_or_default();
     plan.fingerprint = hex::encode(Sha256::digest(essence));

@@ -1,4 +1,4 @@
-//! The pod template of an ensemble: read when somebody opens it, checked field by field, planned and asked for like every change.
+//! Reads an ensemble's pod template on demand, validates changes field by field, and plans and requests them.
 
 use menagerie_core::{
     context::OpContext,
@@ -20,13 +20,14 @@ use menagerie_model::{
 use super::Services;
 
 impl Services {
-    /// The pod template as it stands; nothing where this panel does not change that of such an ensemble.
+    /// Reads the current pod template. The page is empty if Menagerie doesn't change it for this kind of ensemble.
     pub async fn read_pod_template(&self, cx: &OpContext, name: &EnsembleName) -> Result<PodTemplatePage> {
         cx.authorize(Verb::View, name)?;
         self.pod_template_page(name, PodForm::default()).await.map(|(page, _)| page)
     }
 
-    /// The form with its faults; with `review=yes` and none of them, the plan. Where it cannot be changed, the plan that says why.
+    /// Loads the form. With `review=yes`, adds its errors or its plan. If the template cannot be changed, adds a blocked plan that says
+    /// why.
     pub async fn get_pod_template(&self, cx: &OpContext, name: &EnsembleName, form: PodForm) -> Result<PodTemplatePage> {
         cx.authorize(Verb::Configure, name)?;
         let (mut page, kept) = self.pod_template_page(name, form).await?;
@@ -41,14 +42,14 @@ impl Services {
         Ok(page)
     }
 
-    /// The plan of a form that was sent whole; its first fault where it has any.
+    /// Plans the change from a complete form. Fails with the first validation error.
     pub async fn plan_pod_template(&self, cx: &OpContext, name: &EnsembleName, form: &PodForm) -> Result<Plan> {
         cx.authorize(Verb::Configure, name)?;
         let changes = self.changed_pods(name, form).await?;
         self.plan(cx, name, &Intent::PodTemplate { changes }).await
     }
 
-    /// Asks for another pod template as reviewed with this fingerprint.
+    /// Requests the pod template change that was reviewed with this fingerprint.
     pub async fn request_pod_template(
         &self,
         cx: &OpContext,
@@ -116,7 +117,7 @@ impl Services {
     }
 }
 
-/// What all volumes have in common.
+/// Returns the size and storage class, where all volumes agree on them.
 fn volume(status: &EnsembleStatus) -> PresentVolume {
     let volumes = || status.members.iter().filter_map(|member| member.volume.as_ref());
     let same = |values: Vec<Option<&String>>| match values.split_first() {
@@ -129,7 +130,7 @@ fn volume(status: &EnsembleStatus) -> PresentVolume {
     }
 }
 
-/// What reading it asks of Kubernetes.
+/// Returns the Kubernetes permission needed to read the template.
 fn reading(home: PodHome) -> Permission {
     match home {
         PodHome::StatefulSet => Permission::of("get", "apps", "statefulsets"),

@@ -1,4 +1,6 @@
-//! The audit of changes that are no operations of an ensemble: no row, no act; and whoever hangs up leaves no act without its outcome.
+//! Audits changes that are not ensemble operations.
+//!
+//! Nothing runs without an audit record, and the outcome is recorded even if the client disconnects.
 
 use std::{future::Future, sync::Arc};
 
@@ -14,13 +16,12 @@ use tracing::error;
 
 use super::{Services, operation, package::Settled};
 
-/// What is about to be done, for the audit.
+/// A pending change, as described in the audit log.
 pub struct Change<'a> {
     pub action: AuditAction,
     pub reason: &'a str,
-    /// The ensemble, where it is about one.
+    /// The affected ensemble, if any.
     pub ensemble: Option<&'a EnsembleName>,
-    /// What it is about, as JSON.
     pub about: Value,
 }
 
@@ -32,21 +33,21 @@ impl Change<'_> {
 }
 
 impl Services {
-    /// Records that something was refused before it was begun, and passes the answer on. What the roles do not give is recorded where that is
-    /// decided.
+    /// Validates the reason, audits `result` if it is a refusal, and returns it. Permission denials are audited by the authorisation check
+    /// instead.
     pub(super) async fn refusal_recorded<T>(&self, cx: &OpContext, change: &Change<'_>, asked: Result<T>) -> Result<T> {
         let asked = asked.and_then(|asked| operation::checked(change.reason).map(|_| asked));
         let refused = asked.as_ref().err().filter(|refused| !matches!(refused.kind, AppError::Forbidden { .. }));
         if let Some(refused) = refused
             && let Err(error) = self.store.record_refused(&change.intent(cx, self), refused.kind.key()).await
         {
-            // Nothing was done, so nothing is lost by answering without a record.
+            // Nothing was changed, so a missing record is harmless.
             error!(request.id = cx.request_id, error = %error, "could not record that a change was refused");
         }
         asked
     }
 
-    /// Records a change, carries it out in a task of its own, and records how it ended.
+    /// Audits a change, runs it in its own task, and records the outcome.
     pub(super) async fn recorded(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -61,7 +62,7 @@ impl Services {
         self.carried_out(cx, number, act, outcome).await
     }
 
-    /// Carries out what was recorded under that number, in a task of its own, and records how it ended.
+    /// Calls [`Self::spawn_and_record`] and waits for the result.
     pub(super) async fn carried_out<T: Send + 'static>(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -73,7 +74,7 @@ impl Services {
         acting.await.unwrap_or_else(|error| Err(Error::internal("could not finish a change").because(error)))
     }
 
-    /// The same for who does not wait.
+    /// Runs a change in its own task, then writes the outcome to audit record `number`.
     pub(super) fn carry_out<T: Send + 'static>(
         self: &Arc<Self>,
         cx: &OpContext,

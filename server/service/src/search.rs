@@ -1,17 +1,17 @@
-//! One search over all that somebody may see. Ensembles, members and open operations come from memory; people from Postgres, for administrators.
+//! Searches everything visible to the caller. Ensembles, members and open operations come from memory. Administrators also get accounts,
+//! from Postgres.
 
 use menagerie_core::context::OpContext;
 use menagerie_model::{Verb, access::PeopleQuery, fleet::search::Found};
 
 use super::{Services, plan::verb};
 
-/// So many people are shown beside the rest.
 const PEOPLE: usize = 5;
-/// More is no name.
+/// No name is longer than this.
 const LONGEST: usize = 200;
 
 impl Services {
-    /// What has the words, the best first.
+    /// Returns the matches, best first.
     pub async fn search(&self, cx: &OpContext, typed: &str) -> Vec<Found> {
         let typed: String = typed.trim().chars().take(LONGEST).collect();
         if typed.is_empty() {

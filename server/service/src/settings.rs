@@ -1,4 +1,4 @@
-//! The settings of an ensemble: read when somebody opens them, checked field by field, planned and asked for like every change.
+//! Reads an ensemble's settings on demand, validates changes field by field, and plans and requests them.
 
 use menagerie_core::{
     context::OpContext,
@@ -20,13 +20,14 @@ use menagerie_model::{
 use super::Services;
 
 impl Services {
-    /// The settings as they stand; none where this panel does not change those of such an ensemble.
+    /// Reads the current settings. The page is empty if Menagerie doesn't change them for this kind of ensemble.
     pub async fn get_settings(&self, cx: &OpContext, name: &EnsembleName) -> Result<ConfigurePage> {
         cx.authorize(Verb::View, name)?;
         self.settings_page(name, ConfigureForm::default()).await.map(|(page, _)| page)
     }
 
-    /// The form with its faults; with `review=yes` and none of them, the plan. Where the settings cannot be changed, the plan that says why.
+    /// Loads the form. With `review=yes`, adds its errors or its plan. If the settings cannot be changed, adds a blocked plan that says
+    /// why.
     pub async fn get_configure(&self, cx: &OpContext, name: &EnsembleName, form: ConfigureForm) -> Result<ConfigurePage> {
         cx.authorize(Verb::Configure, name)?;
         let (mut page, kept) = self.settings_page(name, form).await?;
@@ -42,14 +43,14 @@ impl Services {
         Ok(page)
     }
 
-    /// The plan of a form that was sent whole; its first fault where it has any.
+    /// Plans the change from a complete form. Fails with the first validation error.
     pub async fn plan_configure(&self, cx: &OpContext, name: &EnsembleName, form: &ConfigureForm) -> Result<Plan> {
         cx.authorize(Verb::Configure, name)?;
         let intent = self.configuring(name, form).await?;
         self.plan(cx, name, &intent).await
     }
 
-    /// Asks for other settings as reviewed with this fingerprint.
+    /// Requests the settings change that was reviewed with this fingerprint.
     pub async fn request_configure(
         &self,
         cx: &OpContext,
@@ -120,7 +121,7 @@ impl Services {
     }
 }
 
-/// What reading them asks of Kubernetes.
+/// Returns the Kubernetes permission needed to read the settings.
 fn reading(home: SettingsHome) -> Permission {
     match home {
         SettingsHome::ConfigMap => Permission::of("get", "", "configmaps"),

@@ -1,4 +1,4 @@
-//! Status pages. A link is the only right that its reader has, and it shows nothing but whether one ensemble is and was available.
+//! Status pages. The link is the reader's only credential, and it reveals only one ensemble's current and past availability.
 
 use menagerie_core::{
     context::OpContext,
@@ -24,14 +24,13 @@ use super::{
 };
 
 impl Services {
-    /// Those of an ensemble.
     pub async fn list_status_links(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name).ok().map(|status| status.uid.clone());
         Ok(self.store.status_links(name, uid.as_deref(), self.clock.now()).await?)
     }
 
-    /// Makes one, and answers its address: only the hash of its secret is kept.
+    /// Creates a link and returns its URL. Only the hash of its secret is stored.
     pub async fn create_status_link(&self, cx: &OpContext, name: &EnsembleName, form: &StatusLinkForm) -> Result<(StatusLink, Fresh)> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name)?.uid.clone();
@@ -45,7 +44,6 @@ impl Services {
         Ok((link, fresh))
     }
 
-    /// Ends one.
     pub async fn revoke_status_link(&self, cx: &OpContext, name: &EnsembleName, id: &str) -> Result<()> {
         let link = self.list_status_links(cx, name).await?.into_iter().find(|link| link.id == id);
         let link = link.ok_or_else(|| Error::new(AppError::NoSuchGrant, "could not find a status link"))?;
@@ -55,7 +53,7 @@ impl Services {
         Ok(self.store.remove_status_link(id, &intent).await?)
     }
 
-    /// The page that a secret leads to.
+    /// Loads the status page for a link's secret.
     pub async fn open_status(&self, key: &str) -> Result<StatusPage> {
         let now = self.clock.now();
         let is_taken_over = |link: &LinkTarget| match &link.uid {

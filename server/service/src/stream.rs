@@ -1,4 +1,4 @@
-//! Event streams: how many one account may hold open. A seat is given back when its stream is dropped, however that came about.
+//! Limits the number of open event streams per account. A permit is released when its stream is dropped, for whatever reason.
 
 use std::{
     collections::HashMap,
@@ -14,13 +14,13 @@ use uuid::Uuid;
 
 use super::Services;
 
-/// Streams that are open now, by account. Cloning is cheap.
+/// The number of open streams, by account. Cloning is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
     open: Arc<Mutex<HashMap<Uuid, u32>>>,
 }
 
-/// The right to one open stream.
+/// A permit for one open stream.
 #[derive(Debug)]
 pub struct Seat {
     streams: Streams,
@@ -28,7 +28,7 @@ pub struct Seat {
 }
 
 impl Services {
-    /// A seat for one more stream of that account.
+    /// Acquires a permit, or fails if the caller's account is at its limit.
     pub fn take_seat(&self, cx: &OpContext) -> Result<Seat> {
         let most = self.config.limits.streams;
         let full = || Error::new(AppError::TooManyStreams { most }, format!("could not open a stream for {}", cx.actor));
@@ -37,7 +37,7 @@ impl Services {
 }
 
 impl Streams {
-    /// How many are open in all.
+    /// Returns the number of open streams across all accounts.
     pub fn open(&self) -> u32 {
         self.open.lock().unwrap_or_else(PoisonError::into_inner).values().sum()
     }

@@ -1,4 +1,4 @@
-//! An ensemble's past: what happened, its numbers, and how it was at a time. It outlives the ensemble.
+//! An ensemble's history: its events, its metrics and its state at a given time. The history outlives the ensemble.
 
 use std::{cmp::Reverse, ops::Range};
 
@@ -20,16 +20,14 @@ use super::{
     moment::{moment, wrong},
 };
 
-/// Points of a chart.
 const POINTS: i64 = 180;
-/// Entries of a page, and those among which causes are looked for.
+/// Entries per page. The search for causes reads up to `MAX_SEARCHED_ENTRIES`.
 const PAGE: u32 = 50;
 const SEARCHED: u32 = 500;
-/// Numbers are written when their minute is over.
+/// The time for which recent metrics may be missing, because they are written after their minute ends.
 const UNWRITTEN: i64 = 2 * MINUTE;
 
 impl Services {
-    /// The page.
     pub async fn open_timeline(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
         let window = self.window(cx, name, query).await?;
         let since = self.timeline_start(&cx.rights(), name);
@@ -64,12 +62,12 @@ impl Services {
         })
     }
 
-    /// The numbers of its members.
+    /// Returns the members' metrics.
     pub async fn get_series(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
         Ok(self.filled(name, self.timeline_start(&cx.rights(), name), self.window(cx, name, query).await?).await?.0)
     }
 
-    /// What is kept of these intervals, and in ranges of more than a day what Prometheus has of their gaps. Also whether that was asked in vain.
+    /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also returns whether that query failed.
     async fn filled(&self, name: &EnsembleName, since: Timestamp, window: Series) -> Result<(Series, bool)> {
         let mut series = self.store.read_series(name, window).await?;
         let is_worth_it = series.step_ms * POINTS > DAY && series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
@@ -81,7 +79,7 @@ impl Services {
         Ok((series.without_before(since), past.is_err()))
     }
 
-    /// What happened, newest first.
+    /// Lists events, newest first.
     pub async fn list_timeline(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Entries> {
         self.page_of(name, self.timeline_start(&cx.rights(), name), &self.window(cx, name, query).await?, query).await
     }
@@ -91,7 +89,7 @@ impl Services {
         self.entries(name, since, &(window.start..moment("before", &query.before)?.map_or(window.end, Timestamp::from)), PAGE).await
     }
 
-    /// The intervals that are asked for, without values.
+    /// Authorises the caller, and returns an empty series for the requested range.
     async fn window(&self, cx: &OpContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
         cx.authorize(Verb::View, name)?;
         let now = self.clock.now();
@@ -118,7 +116,7 @@ impl Services {
         items.extend(self.store.events_within(name, within, limit).await?);
         items.extend(self.store.operations_within(name, within, limit).await?);
         items.sort_by_key(|(at, event)| Reverse((*at, event.place_in_second())));
-        // A page ends with a whole second, and not behind the last state that was read: some states make no entry.
+        // End the page on a whole second, and not beyond the last state read, because some states produce no entry.
         let last = limit as usize - 1;
         let older = items.get(last).map(|(at, _)| *at).max(rows.get(last).map(|row| row.at));
         items.retain(|(at, _)| Some(*at) >= older);
@@ -131,7 +129,7 @@ impl Services {
             self.store.read_series(name, Series::new(at.floor(MINUTE).plus_ms(MINUTE - HOUR), HOUR, MINUTE)).await?.without_before(since);
         let mut numbers = Series::new(at.floor(MINUTE), MINUTE, MINUTE);
         numbers.merge(&hour);
-        // A state says when it began. That it still held is known only while somebody looked.
+        // A state records only its start. It is known to have lasted only while Menagerie was observing the ensemble.
         let is_watched = self.config.history.enabled && self.status_of(name).is_ok() && at > self.started;
         let was_seen = !numbers.lines.is_empty() || (is_watched && (now.plus_ms(-UNWRITTEN)..=now).contains(&at));
         let state = self.state_before(name, after).await?.filter(|state| state.at >= since && (was_seen || state.at >= numbers.from));

@@ -1,4 +1,4 @@
-//! What surrounds every page: who looks, what they may do, and how much there is for them.
+//! The data for the frame of every page: the signed-in user, their permissions and their counts.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -10,10 +10,10 @@ use super::{
     fleet::{Asked, Ground, Recent, covers},
 };
 
-/// Counts around every page, as just made.
+/// Recently computed [`Counts`].
 pub type RecentCounts = Recent<(), Arc<Counts>>;
 
-/// How much there is that may be seen.
+/// Totals over everything visible to a user.
 pub struct Counts {
     ensembles: u32,
     open_operations: Option<u32>,
@@ -23,7 +23,7 @@ pub struct Counts {
 }
 
 impl Services {
-    /// What surrounds every page.
+    /// Loads the data for the page frame.
     pub fn get_viewer(&self, cx: &OpContext) -> Result<Viewer> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);

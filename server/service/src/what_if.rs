@@ -1,4 +1,5 @@
-//! What the loss of nodes, zones or pods would cost the ensembles that may be seen. Nodes without such a member are never named.
+//! Simulates how the loss of nodes, zones or pods would affect the ensembles visible to the caller. Never reveals nodes that host none of
+//! their members.
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -12,7 +13,7 @@ use menagerie_model::{
 use super::Services;
 
 impl Services {
-    /// The answer, from memory.
+    /// Runs the simulation on the in-memory state.
     pub fn what_if(&self, cx: &OpContext, query: &WhatIfQuery) -> WhatIfPage {
         let known = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
         let nodes =
@@ -20,7 +21,7 @@ impl Services {
         menagerie_state::what_if::answer(&self.visible(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
     }
 
-    /// Cordoned nodes with members of these ensembles, by cluster.
+    /// Returns the cordoned nodes that host members of these ensembles, by cluster.
     pub(super) fn cordoned(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
         let of_cluster = self.clusters.iter().map(|cluster| {
             let mut nodes = cluster.cordoned();

@@ -1,5 +1,5 @@
-//! Znodes for a person: the tree opened along a path, the selected znode with its data in the right form, and changes of them. Looking reads nothing below what
-//! was asked for.
+//! The znode browser: the tree expanded along a path, the selected znode with its formatted data, and changes to znodes. Browsing reads
+//! nothing below what was requested.
 
 mod bookmark;
 mod change;
@@ -54,9 +54,9 @@ use self::trouble::Trouble;
 pub(super) use self::{restore::RestoreTarget, search::wanted};
 use super::Services;
 
-/// Of a path with more levels the znode itself is asked for before them: each level is asked for by its whole path.
+/// Beyond this depth, the znode's existence is checked before its ancestors are read, because each request carries a full path.
 const DEEP: usize = 32;
-/// A page is not kept waiting by a database that hangs.
+/// Keeps a hanging database from delaying a page.
 const PATIENCE: Duration = Duration::from_secs(1);
 /// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its size is known.
 const AT_ONCE: usize = 32;
@@ -64,8 +64,9 @@ const AT_ONCE: usize = 32;
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 impl Services {
-    /// A znode for a person, with what can be done to it, what was, and who holds it. They begin at the root: whoever may read only below some paths comes to
-    /// the first of them.
+    /// Loads a znode's page, with its available actions, past changes and ephemeral owner.
+    ///
+    /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first of them.
     pub async fn open_znode(&self, cx: &OpContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
         let page = match first_readable(cx, name, &parse(&query.path)?) {
             Some(path) => self.get_znode(cx, name, &ZnodeQuery { path: path.to_string(), ..ZnodeQuery::default() }).await,
@@ -82,7 +83,7 @@ impl Services {
         Ok(ZnodePage { deeds, changes, held, queue, bookmarks, ..page })
     }
 
-    /// A znode, and the tree opened along its path.
+    /// Reads a znode, and the tree expanded along its path.
     pub async fn get_znode(&self, cx: &OpContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
@@ -93,7 +94,7 @@ impl Services {
         page.map_err(|trouble| trouble.into_error(name, &path))
     }
 
-    /// Repeats a read once in a new session: one that broke since it was last used shows that only now.
+    /// Retries a read once in a new session, because a pooled session may have broken since its last use.
     async fn retry_if_lost<T, F>(&self, name: &EnsembleName, read: impl Fn() -> F) -> Result<T, Trouble>
     where
         F: Future<Output = Result<T, Trouble>>,
@@ -107,7 +108,7 @@ impl Services {
         }
     }
 
-    /// A znode's bytes as they are, with their version.
+    /// Returns a znode's raw bytes and version.
     pub async fn znode_data(&self, cx: &OpContext, name: &EnsembleName, path: &str) -> Result<(ZnodePath, Vec<u8>, i32)> {
         let path = parse(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
@@ -139,7 +140,7 @@ impl Services {
             Some(Told::Denied) => return Err(ReadError::NoAuth.into()),
             Some(Told::Gone) | None => return Err(ReadError::NoNode.into()),
         };
-        // Of more levels than these the nearest ones count.
+        // In a very deep path, only the nearest ancestors are checked for a quota.
         let near = &ancestry[ancestry.len().saturating_sub(DEEP)..];
         let seen: Vec<ZnodePath> = near.iter().filter(|path| reach.iter().any(|own| own.holds(path))).cloned().collect();
         let (levels, data, acl, quota) = tokio::try_join!(
@@ -174,12 +175,12 @@ impl Services {
     }
 }
 
-/// The answers to questions of which only some are asked at a time, in their order.
+/// Runs the requests with limited concurrency, and returns the responses in order.
 async fn answers<T, E>(asked: Vec<impl Future<Output = Result<T, E>>>) -> Result<Vec<T>, E> {
     stream::iter(asked).buffered(AT_ONCE).try_collect().await
 }
 
-/// Like [`answers`], but stops after the answer that takes their size above `max_bytes`.
+/// Like [`join_limited`], but stops after the response that takes the total size above `max_bytes`.
 async fn answers_within<T, E>(
     asked: Vec<impl Future<Output = Result<T, E>>>,
     max_bytes: usize,
@@ -205,12 +206,12 @@ fn mask_digests(acl: Vec<Acl>, is_hidden: impl Fn(&Acl) -> bool) -> Vec<Acl> {
     acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect()
 }
 
-/// Whether the ID of an ACL entry names one of these users.
+/// Returns whether the ID of an ACL entry names one of these users.
 fn is_of_user(entry: &Acl, users: &[String]) -> bool {
     users.iter().any(|user| entry.id.split(':').next() == Some(user))
 }
 
-/// Where whoever may read only below a znode comes to.
+/// Returns the first readable subtree under `requested`, if the caller cannot read `requested` itself.
 fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Option<ZnodePath> {
     let reach = cx.rights().paths(Verb::ZnodeRead, name);
     let is_readable = reach.iter().any(|own| own.holds(asked));
@@ -224,7 +225,7 @@ fn parse(path: &str) -> Result<ZnodePath> {
     })
 }
 
-/// Parses the path at which a walk goes on. The walk produced it, so it may be deeper or longer than a path that people can open.
+/// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer than a path that users can open.
 fn parse_cursor(path: &str) -> Result<ZnodePath> {
     let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
     if is_too_long { Err(PathFault::TooLong) } else { ZnodePath::parse(path) }.map_err(|fault| {
@@ -241,7 +242,7 @@ async fn data(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQue
     Ok(Some(DataView { is_null: data.is_none(), ..view }))
 }
 
-/// What the ACL refuses is absent, not an error, as long as the stat is told.
+/// Turns an ACL denial into `None`, so that the page can still show the stat.
 async fn allowed<T>(asked: impl Future<Output = Result<T, ReadError>>) -> Result<Option<T>, ReadError> {
     match asked.await {
         Err(ReadError::NoAuth) => Ok(None),

@@ -1,4 +1,4 @@
-//! Binding roles and taking them away: within the part of the fleet that one is an administrator of.
+//! Adds and removes role bindings within the scopes that the caller administers.
 
 use menagerie_core::{
     context::OpContext,
@@ -29,7 +29,7 @@ impl Services {
         Ok((BindingId(id.to_string()), binding))
     }
 
-    /// Takes a binding away. Answers whose it was.
+    /// Removes a binding and returns the account that had it.
     pub async fn unbind_role(&self, cx: &OpContext, id: &BindingId) -> Result<AccountId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let none = || Error::new(AppError::NoSuchGrant, "could not find a role binding");

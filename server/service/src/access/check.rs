@@ -1,4 +1,4 @@
-//! What is typed into the forms of access, as values; the first thing that is wrong, with its field.
+//! Parses the fields of the access forms. Reports the first error with its field.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
@@ -9,20 +9,19 @@ use uuid::Uuid;
 
 use super::super::operation::invalid;
 
-/// Names of accounts and tokens.
+/// Maximum characters in an account or token name.
 const NAME: u16 = 100;
-/// Names of groups.
 const GROUP: u16 = 300;
-/// Days for which a token may be good.
+/// Minimum and maximum lifetime of a token.
 const DAYS: (u16, u16) = (1, 365);
-/// Passwords that people choose: NIST SP 800-63B asks for 8 at least, and for length before anything else.
+/// Length bounds for user-chosen passwords. NIST SP 800-63B requires at least 8 characters and favours length over other rules.
 const PASSWORD: (u16, u16) = (12, 200);
 
 pub fn name(typed: &str) -> Result<String> {
     text(Field::Name, NAME, typed)
 }
 
-/// The name of a group as its provider writes it.
+/// Validates a group name, which is spelt as at the identity provider.
 pub(super) fn group(typed: &str) -> Result<String> {
     text(Field::Group, GROUP, typed)
 }
@@ -53,7 +52,7 @@ pub fn days(typed: &str) -> Result<u16> {
     number(Field::Days, DAYS, typed)
 }
 
-/// A whole number within its bounds.
+/// Parses an integer within inclusive bounds.
 pub fn number(field: Field, (least, most): (u16, u16), typed: &str) -> Result<u16> {
     let number: u64 = typed.trim().parse().map_err(|_| invalid(field, FieldFault::NotANumber { value: cut(typed) }))?;
     u16::try_from(number)
@@ -71,7 +70,7 @@ pub fn password(typed: &str) -> Result<()> {
     }
 }
 
-/// An id as it stands in addresses; what is none is nobody's.
+/// Parses an ID from a URL. A malformed ID gives the same error as an unknown one.
 pub(super) fn id(text: &str, missing: menagerie_model::error::AppError) -> Result<Uuid> {
     Uuid::parse_str(text).map_err(|_| Error::new(missing, "could not read an id"))
 }

@@ -1,5 +1,6 @@
-//! Credentials for ensembles whose ACLs ask who a client is. Whoever is an administrator of a part of the fleet keeps those for it. A password is encrypted
-//! before it is kept, and opened only where a session begins.
+//! Credentials for ensembles whose ACLs require authentication.
+//!
+//! An administrator of a scope manages its credentials. Passwords are stored encrypted, and decrypted only to start a session.
 
 use std::sync::Arc;
 
@@ -25,34 +26,33 @@ use uuid::Uuid;
 
 use super::{super::operation::invalid, Services, check};
 
-/// What is secret in a credential, as it was typed: the one or the other.
+/// The secret part of a credential form. Only one of the fields is used.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Secrets {
-    /// That of a name.
     pub password: SecretString,
-    /// In PEM, with a key.
+    /// PEM certificates with a private key.
     pub certificates: SecretString,
 }
 
-/// Those of the whole fleet as last read, and the key to their passwords where the configuration names one.
+/// A cache of the fleet's credentials, with the cipher for their passwords if an encryption key is configured.
 pub struct Credentials {
     known: watch::Sender<Arc<Vec<Sealed>>>,
     seal: Option<Seal>,
 }
 
 impl Credentials {
-    /// None yet.
     pub fn new(key: Option<&SecretString>) -> Self {
         Self { known: watch::Sender::default(), seal: key.map(Seal::of) }
     }
 
-    /// All of them.
     pub fn known(&self) -> Arc<Vec<Sealed>> {
         self.known.borrow().clone()
     }
 
-    /// The password of one, or its certificates; nothing where another key closed it, or where somebody moved it in the database to where it was not meant for.
+    /// Decrypts a credential's password or certificates.
+    ///
+    /// Returns `None` if another key encrypted them, or if the ciphertext was moved to a row with another scope or user.
     pub fn password(&self, sealed: &Sealed) -> Option<SecretString> {
         let (scope, user, password) = self.seal.as_ref()?.open::<(Scope, String, String)>(sealed.password.as_deref()?)?;
         (scope == sealed.credential.scope && user == sealed.credential.user).then(|| password.into())
@@ -60,13 +60,13 @@ impl Credentials {
 }
 
 impl Services {
-    /// Reads them anew. A change of one's own counts at once, another replica's when the loop comes by.
+    /// Reloads the credentials. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_credentials(&self) -> Result<()> {
         self.credentials.known.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
     }
 
-    /// The page of credentials.
+    /// Loads the credentials page.
     pub fn get_credentials(&self, cx: &OpContext) -> Result<CredentialsPage> {
         let keeps_passwords = self.credentials.seal.is_some();
         Ok(CredentialsPage {
@@ -77,7 +77,7 @@ impl Services {
         })
     }
 
-    /// Those within the part that one is an administrator of.
+    /// Lists the credentials within the scopes that the caller administers.
     pub fn list_credentials(&self, cx: &OpContext) -> Result<Vec<CredentialRow>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
@@ -138,7 +138,7 @@ impl Services {
         found.filter(|credential| cx.rights().may_within(Verb::Admin, &credential.scope)).cloned().ok_or_else(missing)
     }
 
-    /// Keeps a credential, for the ensembles that are in its scope now. One of the same kind and name on the same part of the fleet is replaced.
+    /// Stores a credential for the ensembles that are in its scope now. Replaces one with the same scheme, name and scope.
     pub async fn add_credential(&self, cx: &OpContext, form: &CredentialForm, typed: &Secrets) -> Result<CredentialId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let credential = read(form)?;
@@ -152,7 +152,7 @@ impl Services {
         Ok(CredentialId(id.to_string()))
     }
 
-    /// Forgets a credential. Sessions that used it are not used again.
+    /// Removes a credential. Sessions that used it are not reused.
     pub async fn remove_credential(&self, cx: &OpContext, id: &CredentialId) -> Result<()> {
         let credential = self.find_credential(cx, id)?;
         let intent = AuditIntent::new(cx, AuditAction::RemoveCredential, self.clock.now()).changing(Some(told(&credential)), None);
@@ -177,7 +177,7 @@ impl Services {
     }
 }
 
-/// Pods without a StatefulSet have their name in place of a UID, and another namespace may have the same.
+/// Prefixes a UID with the ensemble's name. Pods without a StatefulSet use their name as the UID, which may recur in another namespace.
 fn qualified(name: &EnsembleName, uid: &str) -> String {
     format!("{name}/{uid}")
 }
@@ -191,7 +191,7 @@ fn read(form: &CredentialForm) -> Result<Credential> {
     let verb = Verb::from_key(form.used_for.trim()).filter(|verb| Credential::VERBS.contains(verb));
     let verb = verb.ok_or_else(|| check::not_offered(Field::UsedFor, &form.used_for))?;
     let user = if scheme.is_typed() { check::name(&form.name)? } else { scheme.key().to_owned() };
-    // Where a name ends and the password begins.
+    // A colon separates the name from the password.
     if user.contains(':') {
         return Err(invalid(Field::Name, FieldFault::NoColon));
     }

@@ -1,5 +1,4 @@
-//! Rules for groups of the company's sign-in. They give rights as bindings do, so they are decided as those are: within the part of the fleet that one is an
-//! administrator of.
+//! Rules that grant roles to OIDC groups. As with role bindings, administrators manage them within their own scopes.
 
 use menagerie_core::{
     context::OpContext,
@@ -17,7 +16,7 @@ use uuid::Uuid;
 use super::{Services, check};
 
 impl Services {
-    /// The company's sign-in: how it fares, its rules, and who came that way.
+    /// Loads the OIDC page: the provider's status, the group rules and the users who signed in through it.
     pub async fn get_company(&self, cx: &OpContext, query: &CompanyQuery) -> Result<CompanyPage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let can_manage = cx.rights().may_everywhere(Verb::Admin);
@@ -38,7 +37,7 @@ impl Services {
         })
     }
 
-    /// Rules within the part that one is an administrator of.
+    /// Lists the rules within the scopes that the caller administers.
     pub async fn list_group_rules(&self, cx: &OpContext) -> Result<Vec<GroupRule>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
@@ -46,7 +45,7 @@ impl Services {
         Ok(rules.map(|rule| GroupRule { removable: true, ..rule }).collect())
     }
 
-    /// Adds a rule. It gives nothing yet.
+    /// Adds a rule. It grants nothing until it is enabled.
     pub async fn add_group_rule(&self, cx: &OpContext, form: &GroupRuleForm) -> Result<GroupRuleId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let group = check::group(&form.group)?;
@@ -59,7 +58,7 @@ impl Services {
         Ok(GroupRuleId(id.to_string()))
     }
 
-    /// Puts a rule into force, or out of it. What is so already is neither done nor recorded a second time.
+    /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
     pub async fn enforce_group_rule(&self, cx: &OpContext, id: &GroupRuleId, in_force: bool) -> Result<()> {
         let (id, rule) = self.group_rule(cx, id).await?;
         if rule.in_force == in_force {
@@ -70,7 +69,6 @@ impl Services {
         self.change_access(cx, action, &AccessChange::EnforceRule { id, in_force }, (told(rule.in_force), told(in_force))).await
     }
 
-    /// Takes a rule away.
     pub async fn remove_group_rule(&self, cx: &OpContext, id: &GroupRuleId) -> Result<()> {
         let (id, rule) = self.group_rule(cx, id).await?;
         self.change_access(

@@ -1,4 +1,4 @@
-//! Accounts: listing, adding, disabling, passwords.
+//! Lists, adds and disables accounts, and sets their passwords.
 
 use menagerie_core::{
     context::OpContext,
@@ -17,7 +17,7 @@ use uuid::Uuid;
 use super::{Services, check, secret};
 
 impl Services {
-    /// One page of accounts. An administrator of a part sees all names, and of the bindings those within that part.
+    /// Lists one page of accounts. An administrator of a scope sees every name, but only the bindings within that scope.
     pub async fn list_people(&self, cx: &OpContext, query: &PeopleQuery) -> Result<PeoplePage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let (rights, now) = (cx.rights(), self.clock.now());
@@ -45,7 +45,7 @@ impl Services {
         })
     }
 
-    /// One account, with the bindings that whoever looks may know of.
+    /// Returns an account with the bindings that are visible to the caller.
     pub async fn get_person(&self, cx: &OpContext, id: &AccountId) -> Result<AccountRow> {
         cx.authorize_somewhere(Verb::Admin)?;
         let id = check::id(&id.0, AppError::NoAccount)?;
@@ -53,7 +53,7 @@ impl Services {
         Ok(seen_by(row, &cx.rights()))
     }
 
-    /// Adds an account. A person gets a password that is made here and answered once.
+    /// Adds an account. A user account gets a generated password, which is returned only once.
     pub async fn add_account(&self, cx: &OpContext, form: &AccountForm) -> Result<(AccountId, Option<Fresh>)> {
         self.authorize_everything(cx)?;
         let (name, kind) = (check::name(&form.name)?, check::kind(&form.kind)?);
@@ -73,7 +73,7 @@ impl Services {
         Ok((AccountId(id.to_string()), fresh))
     }
 
-    /// Gives somebody a new password, made here and answered once. All their web sessions end.
+    /// Generates a new password, which is returned only once. Ends all of the account's web sessions.
     pub async fn reset_password(&self, cx: &OpContext, id: &AccountId) -> Result<Fresh> {
         self.authorize_everything(cx)?;
         let (account, name) = self.account_named(id).await?;
@@ -84,8 +84,9 @@ impl Services {
         Ok(Fresh { name, secret: password })
     }
 
-    /// Sets the own password. All own web sessions end, this one too: the new password is tried at once. A token sets no password: who finds
-    /// one must get no tries.
+    /// Changes the caller's password. Ends all their web sessions, including this one, so that they try the new password straight away.
+    ///
+    /// Refuses API tokens, because a leaked token must not allow password guessing.
     pub async fn change_password(&self, cx: &OpContext, old: SecretString, new: SecretString) -> Result<()> {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
@@ -98,7 +99,7 @@ impl Services {
         self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": cx.actor })))).await
     }
 
-    /// Disables an account, or enables it again. What is so already is neither done nor recorded a second time.
+    /// Disables or enables an account. Writes and audits nothing if the account is already in that state.
     pub async fn set_disabled(&self, cx: &OpContext, id: &AccountId, disabled: bool) -> Result<()> {
         self.authorize_everything(cx)?;
         let account = check::id(&id.0, AppError::NoAccount)?;
@@ -113,7 +114,7 @@ impl Services {
         self.change_access(cx, action, &change, (None, Some(json!({ "account": name })))).await
     }
 
-    /// An account's id as Postgres has it, and its name.
+    /// Returns an account's database ID and name.
     pub(super) async fn account_named(&self, id: &AccountId) -> Result<(Uuid, String)> {
         let id = check::id(&id.0, AppError::NoAccount)?;
         let (name, _) = self.store.account_status(id).await?.ok_or_else(|| no_account(id))?;
@@ -125,7 +126,7 @@ fn no_account(id: Uuid) -> Error {
     Error::new(AppError::NoAccount, format!("could not find account {id}"))
 }
 
-/// The bindings that whoever looks may know of.
+/// Drops the bindings outside the scopes that the caller administers.
 fn seen_by(mut row: AccountRow, rights: &Rights) -> AccountRow {
     row.bindings.retain(|binding| rights.may_within(Verb::Admin, &binding.binding.scope));
     row.bindings.iter_mut().for_each(|binding| binding.removable = binding.group.is_none());

@@ -1,4 +1,4 @@
-//! Parts of the fleet to choose from, and what was probably meant where a person typed another.
+//! Suggests scopes for forms, and corrections for mistyped ones.
 
 use std::collections::BTreeSet;
 
@@ -10,11 +10,11 @@ use menagerie_model::{
 
 use super::{super::operation::invalid, Services};
 
-/// A list that a browser offers while one types; a name that is not in it can be typed as well.
+/// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
 const OFFERED: usize = 500;
 
 impl Services {
-    /// Parts on all of which whoever asks has a verb: the widest first.
+    /// Returns the scopes throughout which the caller has `verb`, widest first.
     pub(crate) fn scopes_for(&self, cx: &OpContext, verb: Verb) -> Vec<String> {
         let rights = cx.rights();
         let clusters = self.config.clusters.iter().map(|cluster| Scope::Cluster(cluster.name.clone()));
@@ -29,8 +29,9 @@ impl Services {
         sorted.into_iter().map(|(_, text)| text).take(OFFERED).collect()
     }
 
-    /// Refuses a scope that a person typed where its cluster is none of those that are configured: then it is mostly a namespace without its cluster. A program may
-    /// bind roles for a cluster that is still to come.
+    /// Rejects a scope from a form if its cluster is not configured. Usually the user has entered a namespace without its cluster.
+    ///
+    /// API clients are exempt, so that they can bind roles for a future cluster.
     pub fn check_typed_scope(&self, cx: &OpContext, typed: &str) -> Result<()> {
         let Ok(scope) = typed.parse::<Scope>() else { return Ok(()) };
         let [Some(cluster), ..] = scope.parts() else { return Ok(()) };

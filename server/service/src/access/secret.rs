@@ -1,18 +1,17 @@
-//! Secrets that this panel makes: from the system's generator, shown once, kept as hashes.
+//! Generates secrets from the system's random source. They are shown once and stored as hashes.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use sha2::{Digest, Sha256};
 
-/// What a token begins with, so that scanners of source code find lost ones.
+/// The prefix of every token, so that secret scanners can find leaked ones.
 const PREFIX: &str = "mng_";
 
 /// A token's secret: 256 random bits.
 pub struct Token {
-    /// The whole text.
     pub secret: String,
-    /// Its first characters.
+    /// The secret's first characters.
     pub hint: String,
-    /// Its SHA-256.
+    /// The secret's SHA-256 hash.
     pub hash: [u8; 32],
 }
 
@@ -21,17 +20,17 @@ pub fn token() -> Token {
     Token { hint: secret.chars().take(PREFIX.len() + 4).collect(), hash: hash_of(&secret), secret }
 }
 
-/// What an address that signs in ends with: 256 random bits.
+/// Generates 256 random bits in URL-safe form, as used in sign-in links.
 pub fn for_address() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
-/// What is kept of a secret.
+/// Returns the hash that is stored in place of a secret.
 pub fn hash_of(secret: &str) -> [u8; 32] {
     Sha256::digest(secret.as_bytes()).into()
 }
 
-/// A password that nobody has to think of: 144 random bits.
+/// Generates a password of 144 random bits.
 pub(super) fn password() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 18]>())
 }

@@ -1,4 +1,4 @@
-//! Web sessions: one's own, and for administrators of everything anybody's.
+//! Lists and ends web sessions. Users manage their own, and global administrators manage everyone's.
 
 use menagerie_core::{
     context::{OpContext, Via},
@@ -16,7 +16,7 @@ use uuid::Uuid;
 use super::{Services, check};
 
 impl Services {
-    /// The own web sessions.
+    /// Lists the caller's web sessions.
     pub async fn list_sessions(&self, cx: &OpContext) -> Result<SessionsPage> {
         Ok(SessionsPage {
             rows: self.sessions_of(cx, cx.account()).await?,
@@ -26,7 +26,7 @@ impl Services {
         })
     }
 
-    /// Somebody's web sessions: one's own, or as an administrator of everything anybody's.
+    /// Lists an account's web sessions, for its owner or a global administrator.
     pub async fn list_sessions_of(&self, cx: &OpContext, account: &AccountId) -> Result<Vec<SessionRow>> {
         let id = check::id(&account.0, AppError::NoAccount)?;
         self.authorize_sessions_of(cx, id)?;
@@ -34,7 +34,7 @@ impl Services {
         self.sessions_of(cx, id).await
     }
 
-    /// Ends a web session: one's own, or as an administrator of everything somebody else's.
+    /// Ends a web session, for its owner or a global administrator.
     pub async fn end_session(&self, cx: &OpContext, account: &AccountId, key: &str) -> Result<()> {
         let id = check::id(&account.0, AppError::NoAccount)?;
         self.authorize_sessions_of(cx, id)?;
@@ -45,7 +45,9 @@ impl Services {
         self.change_access(cx, AuditAction::EndSession, &change, (Some(json!({ "account": name })), None)).await
     }
 
-    /// One's own are one's own business, but not that of one's tokens: who finds a narrow one must not learn where its owner works, nor end that.
+    /// Allows the account's owner and global administrators.
+    ///
+    /// A token doesn't count as its owner: a leaked narrow token must neither reveal where the owner works nor end their sessions.
     fn authorize_sessions_of(&self, cx: &OpContext, account: Uuid) -> Result<()> {
         let is_own = account == cx.account() && cx.access.token().is_none();
         if is_own { Ok(()) } else { self.authorize_everything(cx) }

@@ -1,4 +1,4 @@
-//! API tokens: one's own; for administrators of everything those of programs and everybody's list.
+//! API tokens. Users manage their own. Global administrators also manage those of service accounts, and can list everyone's.
 
 use menagerie_core::{
     context::OpContext,
@@ -19,8 +19,9 @@ use super::{super::operation::invalid, Services, check, secret};
 const DAY_MS: i64 = 86_400_000;
 
 impl Services {
-    /// The own tokens; for an administrator of everything, everybody's. A token that gives less sees itself alone: who finds it must not learn what
-    /// else its owner uses.
+    /// Lists the caller's tokens, or all tokens for a global administrator.
+    ///
+    /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its owner's other tokens.
     pub async fn list_tokens(&self, cx: &OpContext) -> Result<TokensPage> {
         let (rights, now) = (cx.rights(), self.clock.now());
         let is_admin = rights.may_everywhere(Verb::Admin);
@@ -39,7 +40,9 @@ impl Services {
         })
     }
 
-    /// Makes a token. Its secret is answered here and never again. A token makes no tokens: a lost one must not outlive its end.
+    /// Creates a token and returns its secret, which cannot be retrieved again.
+    ///
+    /// A token cannot create tokens, because a leaked one could then outlive its expiry.
     pub async fn create_token(&self, cx: &OpContext, form: &TokenForm) -> Result<(TokenId, Fresh)> {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
@@ -52,7 +55,7 @@ impl Services {
         if account != cx.account() {
             self.authorize_everything(cx)?;
         } else if !cx.rights().reaches(&limit) {
-            // It would give no more than its owner has in any case; refused, it misleads nobody.
+            // A token never grants more than its owner has, so this one would only mislead.
             return Err(invalid(Field::Scope, FieldFault::NotGranted));
         }
         let (_, owner) = self.account_named(&menagerie_model::access::AccountId(account.to_string())).await?;
@@ -65,7 +68,7 @@ impl Services {
         Ok((TokenId(id.to_string()), Fresh { name, secret: made.secret }))
     }
 
-    /// Revokes a token: one's own, or as an administrator of everything anybody's. A token that gives less ends itself alone.
+    /// Revokes a token, for its owner or a global administrator. A token with narrower permissions can revoke only itself.
     pub async fn revoke_token(&self, cx: &OpContext, id: &TokenId) -> Result<()> {
         let id = check::id(&id.0, AppError::NoSuchGrant)?;
         let none = || Error::new(AppError::NoSuchGrant, "could not find a token");
@@ -79,7 +82,7 @@ impl Services {
     }
 }
 
-/// Whether an own token is the business of who asks: of a person always, of a token only if it is that one.
+/// Returns whether the caller may access one of their own tokens. A web session may access all of them, a token only itself.
 fn is_open_to(cx: &OpContext, id: &str) -> bool {
     cx.access.token().is_none() || cx.access.token_id().is_some_and(|own| own.to_string() == id)
 }

@@ -1,15 +1,16 @@
-//! Why somebody may do something, or not.
+//! Explains why a user has or lacks a permission.
 
 use menagerie_core::context::OpContext;
 use menagerie_model::access::{AccountKind, Bearing, Role, Scope, Verb, Why, WhyQuery};
 
 use super::Services;
 
-/// So many are named to ask.
+/// The maximum number of administrators suggested as contacts.
 const NAMED: usize = 10;
 
 impl Services {
-    /// Everybody may ask about themselves. What is not a word means seeing, and what is not a scope everything.
+    /// Explains the caller's own access, which needs no permission. An unknown verb defaults to `view`, and an invalid scope to the whole
+    /// fleet.
     pub fn why(&self, cx: &OpContext, query: &WhyQuery) -> Why {
         let verb = Verb::from_key(&query.verb).unwrap_or(Verb::View);
         let scope: Scope = query.on.parse().unwrap_or(Scope::Everything);

@@ -1,4 +1,4 @@
-//! Turning cookies and tokens into actors by the book, and keeping the book as Postgres has it.
+//! Resolves cookies and tokens to callers through the access cache, and keeps that cache in sync with Postgres.
 
 use std::{
     sync::{Arc, atomic::Ordering},
@@ -16,7 +16,7 @@ use uuid::Uuid;
 use super::{super::access::secret, Accounts, Person, Visitor, web_session};
 
 impl Accounts {
-    /// Reads the book anew if anything in it changed.
+    /// Reloads the access cache if its revision has changed.
     pub async fn refresh(&self) -> Result<()> {
         let revision = self.store.access_revision().await?;
         if self.book.borrow().revision != revision {
@@ -28,8 +28,10 @@ impl Accounts {
         Ok(())
     }
 
-    /// Whoever is not in the book may have come into it a moment ago, through another replica. However many strangers come at once, Postgres is asked by one
-    /// at a time, and an answer counts for all who were there before the question. Without Postgres it stays what it was.
+    /// Refreshes the cache after a miss, because another replica may have just added the account or token.
+    ///
+    /// Only one refresh runs at a time, and it serves every request that arrived before it began. Without Postgres the cache stays
+    /// unchanged.
     async fn look_again(&self) {
         let came = Instant::now();
         let mut asked = self.asked.lock().await;
@@ -39,12 +41,13 @@ impl Accounts {
         }
     }
 
-    /// Whether the book was read once: before that nobody can be told from a stranger.
+    /// Returns whether the cache has been loaded. Until then, valid callers cannot be distinguished from unknown ones.
     pub fn are_known(&self) -> bool {
         self.known.load(Ordering::Relaxed)
     }
 
-    /// The person behind a web session. Whoever is not in the book can do nothing, so a new account waits for no loop.
+    /// Authenticates a web session. An uncached account has no permissions, so a miss refreshes the cache without waiting for the
+    /// background task.
     pub async fn by_session(&self, person: Person, id: &Id, visitor: &Visitor) -> Option<OpContext> {
         if !self.book.borrow().accounts.contains_key(&person.account) {
             self.look_again().await;
@@ -54,7 +57,7 @@ impl Accounts {
         Some(self.actor(name, person.account, Via::Session(web_session::key_of(id)), visitor))
     }
 
-    /// The account behind a token's secret, also one that was made this second.
+    /// Authenticates an API token, including one that was only just created.
     pub async fn by_token(&self, secret: &str, visitor: &Visitor) -> Result<OpContext> {
         let refused = || Error::new(AppError::TokenRefused, "could not accept a token");
         let key = secret::hash_of(secret);
@@ -82,7 +85,7 @@ impl Accounts {
         }
     }
 
-    /// Whether an actor that came in earlier could come in now: streams ask when somebody's access changed.
+    /// Returns whether a caller's session or token is still valid. Streams check this after every access change.
     pub async fn is_in(&self, cx: &OpContext) -> bool {
         let is_known = self.book.borrow().accounts.contains_key(&cx.account());
         is_known
@@ -92,7 +95,7 @@ impl Accounts {
             }
     }
 
-    /// Writes down who was seen and which tokens were used.
+    /// Writes the buffered last-use times of accounts and tokens to Postgres.
     pub async fn write_seen(&self) -> Result<()> {
         let noted = self.seen.take();
         let Some(last) = noted.accounts.values().max().copied() else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! Coming in by the company's sign-in: who the provider says somebody is becomes an account here, and stays so as long as the provider says it.
+//! OIDC sign-in. An identity from the provider becomes an account, which stays valid as long as the provider confirms it.
 
 use std::time::Duration;
 
@@ -12,17 +12,16 @@ use tracing::{info, warn};
 
 use super::{Accounts, Person, Visitor, sign_in_intent, web_session::key_of};
 
-/// A replica that takes a session to renew it has so long; then another one tries.
+/// The time that a replica has to renew a session it has claimed. After that another replica tries.
 const TAKEN_MS: i64 = 60_000;
-/// Renewals that a provider may answer with errors before the session ends. dex answers so for a person who was removed.
+/// The number of renewals that may fail with a provider error before the session ends. dex responds that way for a deleted user.
 const MAX_FAILED_RENEWALS: i64 = 3;
 
-/// Somebody who is let in, and what their session will need.
+/// A successful OIDC sign-in, with the data that its web session needs.
 #[derive(Debug)]
 pub struct Entered {
-    /// For the session.
     pub person: Person,
-    /// Where they wanted to go.
+    /// The URL to redirect to.
     pub next: String,
     who: Identity,
     kept: String,
@@ -30,7 +29,7 @@ pub struct Entered {
 }
 
 impl Accounts {
-    /// The provider, if there is one.
+    /// Returns the OIDC provider, if one is configured.
     pub const fn company(&self) -> Option<&Company> {
         self.company.as_ref()
     }
@@ -39,12 +38,12 @@ impl Accounts {
         self.company().ok_or_else(|| Error::new(AppError::NoPage, "could not use a company's sign-in: none is configured"))
     }
 
-    /// Where to send somebody, and what their browser keeps meanwhile.
+    /// Starts a sign-in. Returns the provider's URL and the cookie that the browser holds until the callback.
     pub async fn begin_company(&self, next: &str) -> Result<(String, String)> {
         self.provider()?.begin(next).await.map_err(failed)
     }
 
-    /// Lets in who came back from there. A refusal of an account is recorded, those of the provider are its own.
+    /// Handles the provider's callback. Audits the refusal of a disabled account, but not refusals by the provider.
     pub async fn enter_by_company(&self, visitor: &Visitor, brought: &str, returned: Returned) -> Result<Entered> {
         let (arrived, next) = self.provider()?.arrive(brought, returned).await.map_err(failed)?;
         let (who, kept, renews) = identity(arrived);
@@ -55,13 +54,13 @@ impl Accounts {
             self.store.record_refused(&intent, AppError::AccountDisabled.key()).await?;
             return Err(Error::new(AppError::AccountDisabled, "could not let somebody in: the account is disabled"));
         }
-        // Who comes in for the first time has what their groups give at once.
+        // Apply a new user's group roles immediately.
         let _ = self.refresh().await;
         let person = Person { account: known.account, name: known.name, origin: visitor.origin.clone() };
         Ok(Entered { person, next, who, kept, renews })
     }
 
-    /// Keeps what renews and ends the web session that was begun for them.
+    /// Stores the tokens needed to renew and end the new web session.
     pub async fn keep_company(&self, id: &Id, entered: &Entered) -> Result<()> {
         let renew_at = entered.renews.then(|| self.next_renewal());
         Ok(self.store.keep_company_session(&key_of(id), &entered.who, &entered.kept, renew_at).await?)
@@ -73,8 +72,7 @@ impl Accounts {
         company.sign_out(&self.store.company_session(&key_of(id)).await.ok()??).await
     }
 
-    /// Asks the provider again about everybody whose time has come. Who is not known there any more is out here, too; a provider that does not answer
-    /// changes nothing.
+    /// Renews every session that is due. Ends those whose user the provider no longer knows. An unreachable provider ends no session.
     pub async fn renew_company(&self) -> Result<()> {
         let Some(company) = self.company() else { return Ok(()) };
         let now = self.clock.now();

@@ -1,8 +1,10 @@
-//! Under which origin strangers are counted: failed sign-ins, and requests. An IPv6 customer owns a whole network of 64 bits, and must not get its tries for each address.
+//! The key by which failed sign-ins and unauthenticated requests are rate-limited.
+//!
+//! An IPv6 customer owns a whole /64 network, and must not get a separate allowance for each address.
 
 use std::net::{IpAddr, Ipv6Addr};
 
-/// The address, or for IPv6 its network.
+/// Returns the address, or its /64 network for IPv6.
 pub fn counted(origin: &str) -> String {
     match origin.parse::<IpAddr>().map(|address| address.to_canonical()) {
         Ok(IpAddr::V6(address)) => Ipv6Addr::from(u128::from(address) & !u128::from(u64::MAX)).to_string(),

@@ -1,5 +1,6 @@
-//! Argon2id with the library's defaults (19 MiB, 2 passes: OWASP's minimum), on blocking threads and a few at a time, so that people who guess
-//! cannot take all memory and cores.
+//! Argon2id password hashing with the library's defaults (19 MiB, 2 passes: OWASP's minimum).
+//!
+//! Only a few hashes run at a time, on blocking threads, so that password guessing cannot exhaust memory and CPU.
 
 use std::{sync::Arc, time::Duration};
 
@@ -12,15 +13,14 @@ use menagerie_model::error::AppError;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::{sync::Semaphore, task::spawn_blocking, time::timeout};
 
-/// Passwords compared at once.
 const AT_ONCE: usize = 2;
-/// How long a sign-in may wait for its turn.
+/// The longest that a sign-in waits for a permit.
 const TURN: Duration = Duration::from_secs(5);
 
 /// Stands in for the hash of an unknown name, so that a sign-in takes as long as with a known one.
 const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
-/// Hashes and compares passwords.
+/// Hashes and verifies passwords.
 #[derive(Clone, Debug)]
 pub(super) struct Passwords {
     turns: Arc<Semaphore>,
@@ -33,7 +33,7 @@ impl Default for Passwords {
 }
 
 impl Passwords {
-    /// Whether the password is the one of that hash; without a hash never, after the same time.
+    /// Returns whether the password matches the hash. Without a hash, takes just as long and returns `false`.
     pub(super) async fn matches(&self, hash: Option<String>, password: SecretString) -> Result<bool> {
         self.in_turn(move || {
             let is_known = hash.is_some();
@@ -43,7 +43,6 @@ impl Passwords {
         .await
     }
 
-    /// The hash of a new password.
     pub(super) async fn hash(&self, password: SecretString) -> Result<String> {
         self.in_turn(move || hash_now(&password)).await
     }

@@ -1,4 +1,4 @@
-//! Who made a request and which token was used, noted in memory and written from time to time: no request waits for that.
+//! Buffers the last use of accounts and tokens in memory. It is written periodically, so that no request waits for the write.
 
 use std::{
     collections::HashMap,
@@ -8,16 +8,16 @@ use std::{
 use menagerie_model::Timestamp;
 use uuid::Uuid;
 
-/// Accounts and tokens remembered between two writings; the rest is noted the next time.
+/// The limit on accounts, and on tokens, between two flushes. The rest are recorded at a later use.
 const REMEMBERED: usize = 10_000;
 
-/// What has been noted since it was last taken.
+/// The activity since the last flush.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Seen {
     noted: Arc<Mutex<Noted>>,
 }
 
-/// Accounts, and tokens with where and when they were used.
+/// Last-use times of accounts and tokens, with the client address for tokens.
 #[derive(Debug, Default)]
 pub(super) struct Noted {
     pub accounts: HashMap<Uuid, Timestamp>,

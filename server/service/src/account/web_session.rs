@@ -1,5 +1,7 @@
-//! Web sessions: in Postgres, behind a small memory. While Postgres answers, what is in memory is at most half a minute old; while it does not, a
-//! known session stays good until its own end, so that people who are signed in go on reading.
+//! Web sessions, stored in Postgres behind a small cache.
+//!
+//! While Postgres is available, cached sessions are at most 30 seconds old. During an outage they stay valid until they expire, so that
+//! signed-in users can go on reading.
 
 mod memory;
 mod store;
@@ -19,10 +21,10 @@ use tower_sessions::{
 
 use super::Person;
 
-/// The key of the [`Person`] in a session.
+/// The key of the [`User`] in a session's data.
 pub const PERSON: &str = "person";
 
-/// A session in use is prolonged when it is this much older than new: not at every request.
+/// An active session is extended only once that gains this much time, not on every request.
 const PROLONG_AFTER_MS: i64 = 60_000;
 
 /// All web sessions. Cloning is cheap.
@@ -42,17 +44,17 @@ impl WebSessions {
         Self { store, clock, idle_ms, longest_ms, memory: Memory::new(longest_ms) }
     }
 
-    /// Nothing in memory is fresh any more: somebody's session may have been ended elsewhere.
+    /// Marks all cached sessions as stale, because one may have been ended elsewhere.
     pub(super) fn stale(&self) {
         self.memory.stale(self.clock.now());
     }
 
-    /// Whether the session with that key has not ended, as far as anybody can say now.
+    /// Returns `false` only if the session is known to have ended.
     pub(super) async fn is_live(&self, key: [u8; 32]) -> bool {
         !matches!(self.find(key).await, Ok(None))
     }
 
-    /// Ends sessions that people left while Postgres was away, and removes those that have run out.
+    /// Deletes expired sessions, and those that users signed out of while Postgres was unavailable.
     pub(super) async fn sweep(&self) -> Result<()> {
         for key in self.memory.left() {
             self.store.delete_session(&key).await?;
@@ -62,7 +64,7 @@ impl WebSessions {
         Ok(())
     }
 
-    /// The session from memory where it is fresh enough, else from Postgres.
+    /// Returns the session from the cache if it is fresh, otherwise from Postgres.
     async fn find(&self, key: [u8; 32]) -> SessionResult<Option<SessionRow>> {
         let now = self.clock.now();
         let known = self.memory.find(&key, now).await;
@@ -87,7 +89,7 @@ impl WebSessions {
         }
     }
 
-    /// The session in Postgres, prolonged where it is in use.
+    /// Reads the session from Postgres, and extends its idle timeout when due.
     async fn read(&self, key: [u8; 32]) -> menagerie_store::Result<Option<SessionRow>> {
         let now = self.clock.now();
         let Some(mut row) = self.store.find_session(&key, now).await? else { return Ok(None) };

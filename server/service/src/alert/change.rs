@@ -1,4 +1,4 @@
-//! Acknowledging and muting, for whoever may configure what the alerts are about. Both are in the audit and on the timeline.
+//! Acknowledges and mutes alerts. Both need the `configure` verb on the alert's scope, and appear in the audit log and on the timeline.
 
 use menagerie_core::{
     context::OpContext,
@@ -23,11 +23,10 @@ use crate::{
     operation::{checked, invalid},
 };
 
-/// For which alerts can be muted.
 const HOURS: (u16, u16) = (1, 90 * 24);
 
 impl Services {
-    /// Says that whoever asks sees to an alert. It goes on firing.
+    /// Records that the caller is handling an alert. The alert keeps firing.
     pub async fn acknowledge_alert(&self, cx: &OpContext, id: &str) -> Result<()> {
         let alert = self.list_alerts(cx, "").into_iter().find(|row| row.alert.id == id).ok_or_else(missing)?.alert;
         cx.authorize_within(Verb::Configure, &alert.on)?;
@@ -38,7 +37,7 @@ impl Services {
         Ok(())
     }
 
-    /// Mutes alerts, and answers the id of that.
+    /// Mutes alerts and returns the mute's ID.
     pub async fn mute_alerts(&self, cx: &OpContext, form: &MuteForm) -> Result<String> {
         let on = whole_scope(cx, &form.scope)?;
         let rule = Some(form.rule.trim()).filter(|rule| !rule.is_empty()).map(|rule| rule_for(rule, &on)).transpose()?;
@@ -70,12 +69,12 @@ impl Services {
 
     pub(super) async fn change_alerts(&self, change: AlertChange<'_>, intent: &AuditIntent) -> Result<()> {
         self.store.change_alerts(change, intent).await?.then_some(()).ok_or_else(missing)?;
-        // Done is done: the loop reads them a moment later where this cannot.
+        // The change is committed. If this refresh fails, the background task catches up shortly.
         drop(self.refresh_alerts().await);
         Ok(())
     }
 
-    /// The audit has it in any case.
+    /// Adds the event to the timeline. Ignores failures, because the audit log already has it.
     async fn note(&self, on: &Scope, rule: Option<Rule>, what: AlertEvent) {
         if self.config.history.enabled {
             drop(self.store.keep_timeline(&[TimelineRow::alert(on, self.clock.now(), rule, what)]).await);
@@ -83,7 +82,7 @@ impl Services {
     }
 }
 
-/// A part of the fleet that was typed, all of which may be configured.
+/// Parses a scope without a znode path, and checks that the caller may configure all of it.
 pub(super) fn whole_scope(cx: &OpContext, typed: &str) -> Result<Scope> {
     cx.authorize_somewhere(Verb::Configure)?;
     let scope = check::scope(typed)?;
@@ -93,7 +92,7 @@ pub(super) fn whole_scope(cx: &OpContext, typed: &str) -> Result<Scope> {
     cx.authorize_within(Verb::Configure, &scope).map(|()| scope)
 }
 
-/// A rule that was typed, and that can fire within the scope.
+/// Parses a rule and checks that it can fire within the scope.
 pub(super) fn rule_for(typed: &str, on: &Scope) -> Result<Rule> {
     let rule = Rule::from_key(typed.trim()).ok_or_else(|| check::not_offered(Field::Rule, typed))?;
     let [cluster, namespace, _] = on.parts();

@@ -1,4 +1,4 @@
-//! Receivers and their deliveries, which name ensembles of the whole fleet: for administrators of everything.
+//! Alert receivers and their deliveries. Only global administrators see them, because they name ensembles across the fleet.
 
 use menagerie_core::{config::ReceiverConfig, context::OpContext, error::Result};
 use menagerie_integrations::notify::Message;
@@ -18,24 +18,23 @@ use super::change::missing;
 use crate::Services;
 
 impl Services {
-    /// The page.
     pub async fn open_receivers(&self, cx: &OpContext) -> Result<ReceiversPage> {
         Ok(ReceiversPage { receivers: self.list_receivers(cx)?, deliveries: self.list_deliveries(cx).await?, frame: self.alerts_frame(cx) })
     }
 
-    /// As they are configured.
+    /// Lists the configured receivers.
     pub fn list_receivers(&self, cx: &OpContext) -> Result<Vec<Receiver>> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         Ok(self.config.alerts.receivers.iter().map(shown).collect())
     }
 
-    /// The last messages.
+    /// Lists the most recent deliveries.
     pub async fn list_deliveries(&self, cx: &OpContext) -> Result<Vec<Delivery>> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         Ok(self.store.deliveries().await?)
     }
 
-    /// Sends a test once, whatever the hour, and says what became of it.
+    /// Sends one test message, even during quiet hours, and returns the result.
     pub async fn test_receiver(&self, cx: &OpContext, name: &str) -> Result<Delivery> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         let to = self.config.alerts.receivers.iter().find(|receiver| receiver.name == name).ok_or_else(missing)?;

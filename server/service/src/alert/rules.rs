@@ -1,4 +1,4 @@
-//! The rules as they are applied, and other thresholds for a part of the fleet.
+//! Effective alert rules, and per-scope threshold overrides.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
@@ -22,11 +22,11 @@ use super::{
 };
 use crate::{Services, access::check, operation::invalid};
 
-/// For which a rule may have to hold: up to 18 hours.
+/// Bounds for the time that a condition must hold before its rule fires: up to 18 hours.
 const SECONDS: (u16, u16) = (1, 64_800);
 
 impl Services {
-    /// Those of a part of the fleet, where that text is one.
+    /// Loads the rules page, for `scope` if that is a valid scope.
     pub fn alert_rules(&self, cx: &OpContext, scope: &str) -> RulesPage {
         let (scopes, thresholds, now) = (seen(cx, scope), self.list_thresholds(cx, scope), self.clock.now());
         let on = scope.parse().ok().filter(|on| touches(&scopes, on)).unwrap_or(Scope::Everything);
@@ -47,13 +47,13 @@ impl Services {
         RulesPage { rules, has_values: status.is_some(), thresholds, frame: self.alerts_frame(cx) }
     }
 
-    /// Thresholds, each with whether it may be removed.
+    /// Lists thresholds, each with whether the caller may remove it.
     pub fn list_thresholds(&self, cx: &OpContext, scope: &str) -> Vec<(Threshold, bool)> {
         let (scopes, rights, all) = (seen(cx, scope), cx.rights(), self.alerting.thresholds.borrow().clone());
         all.iter().filter(|one| touches(&scopes, &one.on)).map(|one| (one.clone(), rights.may_within(Verb::Configure, &one.on))).collect()
     }
 
-    /// Sets one, and answers its id.
+    /// Sets a threshold and returns its ID.
     pub async fn set_threshold(&self, cx: &OpContext, form: &ThresholdForm) -> Result<String> {
         let on = whole_scope(cx, &form.scope)?;
         let rule = rule_for(&form.rule, &on)?;
@@ -72,7 +72,6 @@ impl Services {
         self.change_alerts(AlertChange::SetThreshold(&one), &intent).await.map(|()| one.id)
     }
 
-    /// Removes one.
     pub async fn remove_threshold(&self, cx: &OpContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
         let (one, _) = self.list_thresholds(cx, "").into_iter().find(|(one, _)| one.id == id).ok_or_else(missing)?;

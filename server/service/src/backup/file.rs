@@ -1,4 +1,4 @@
-//! The znodes in a backup's file, a piece at a time. A file that is cut or altered ends with an error.
+//! Reads the znodes of a backup file in batches. A truncated or corrupted file ends with an error.
 
 use std::io::{self, Write};
 
@@ -11,12 +11,12 @@ use menagerie_model::{backup::BackupObstacle, error::AppError};
 
 use crate::znode::Record;
 
-/// Unpacked bytes of a piece, unless one line is longer.
+/// Decompressed bytes per batch, unless a single line is longer.
 const PIECE: usize = 256 << 10;
 const LONGEST_LINE: usize = 64 << 20;
 
 pub struct Records {
-    /// Nothing behind its end.
+    /// `None` after the end of the file.
     content: Option<Content<'static>>,
     packed: Bytes,
     unpacked: GzDecoder<Vec<u8>>,
@@ -27,7 +27,7 @@ impl Records {
         Self { content: Some(content), packed: Bytes::new(), unpacked: GzDecoder::new(Vec::new()) }
     }
 
-    /// The next piece, which is empty in the middle of a long line; nothing behind the end.
+    /// Returns the next batch, or `None` at the end. A batch is empty in the middle of a long line.
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let damaged = || io::Error::other("it is damaged");
         let Some(content) = &mut self.content else { return if self.unpacked.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };

@@ -1,4 +1,4 @@
-//! Making a backup: the lines of an export, packed, into the archive. Old ones go only once there is a new one.
+//! Creates a backup by writing a compressed export to the archive. Old backups are removed only after a new one succeeds.
 
 use std::{
     io::{self, Write},
@@ -25,19 +25,20 @@ use tracing::{info, warn};
 use super::{blocked, file::Records, key, retention, state_after};
 use crate::{Services, znode::Export};
 
-/// How often a backup says how far it is, and after how long without that another replica begins it again. What failed waits as long.
+/// The interval between progress reports. After `STALE_AFTER_MS` without one, another replica starts the backup again. A failed backup is
+/// retried after the same delay.
 const SIGN: Duration = Duration::from_secs(2);
 const GIVEN_UP_MS: i64 = 600_000;
 
 impl Services {
-    /// Makes the backup that is due, unless another replica does.
+    /// Runs the scheduled backup, unless another replica has claimed it.
     pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
         let at = self.clock.now().whole_second();
         let claim = Claim { name: name.clone(), uid: self.status_of(name)?.uid.clone(), span: self.span_at(name, at), at };
         if self.claim(&claim).await? { self.make_backup(&claim).await } else { Ok(()) }
     }
 
-    /// Begins one for somebody, who need not wait for its end.
+    /// Starts a backup on request, and returns without waiting for it.
     pub async fn back_up(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName) -> Result<Backup> {
         cx.authorize(Verb::Admin, name)?;
         let uid = self.status_of(name)?.uid.clone();
@@ -55,7 +56,8 @@ impl Services {
         Ok(backup)
     }
 
-    /// An ensemble bears one walk at a time, and files are named by their second.
+    /// Tries to claim a backup. Only one may run per ensemble, to limit the load, and only one may start per second, because that names the
+    /// file.
     async fn claim(&self, claim: &Claim) -> Result<bool> {
         let is_in_the_way = |backup: &Backup| backup.state == BackupState::Running || backup.at == claim.at;
         let is_free = !self.store.backups(&claim.name).await?.iter().any(is_in_the_way);
@@ -84,12 +86,12 @@ impl Services {
         written
     }
 
-    /// One whose file stays is not forgotten, and so is tried again after the next backup.
+    /// Applies the retention policy. If a file cannot be removed, its record stays, so removal is retried after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
-        // An incomplete one must not pass for the last complete one.
+        // An incomplete backup must not be mistaken for the last complete one.
         let unchecked = self.check_older_backups(Some(name)).await?;
         let keep = self.config.backup.keep.into();
-        // Those of a deleted ensemble of this name stay.
+        // Backups of a deleted ensemble with this name are kept.
         let own = || async {
             let all = self.store.backups(name).await?;
             Ok::<Vec<_>, Error>(all.into_iter().filter(|backup| self.is_own_backup(name, backup)).collect())
@@ -109,7 +111,7 @@ struct Packing<'a> {
     services: &'a Services,
     claim: &'a Claim,
     export: Export,
-    /// Nothing behind the end.
+    /// `None` after the end of the export.
     packed: Option<GzEncoder<Vec<u8>>>,
     backup: Backup,
     signed: Instant,
@@ -145,7 +147,7 @@ impl Packing<'_> {
         Ok(())
     }
 
-    /// Reads the stored file as a restore would. One that fails is removed.
+    /// Reads the stored file as a restore would, and removes it if that fails.
     async fn verify(&mut self) -> Result<()> {
         let Err(error) = self.read_back().await else { return Ok(()) };
         if let Err(error) = self.services.archive()?.remove(&key(&self.claim.name, self.claim.at)).await {
@@ -170,7 +172,7 @@ impl Packing<'_> {
 
     async fn report_progress(&mut self) -> io::Result<()> {
         if self.signed.elapsed() > SIGN {
-            // A database that is away for a moment does not end it.
+            // A brief database outage doesn't abort the backup.
             if !self.services.store.note_backup(self.claim, self.services.clock.now(), &self.backup).await.unwrap_or(true) {
                 return Err(io::Error::other("it was taken for interrupted"));
             }

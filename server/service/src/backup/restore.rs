@@ -1,4 +1,4 @@
-//! Restoring a backup: only into an empty ensemble, so that it costs nobody's data and can be rehearsed any day.
+//! Restores a backup. The target must be empty, so that a restore destroys no data and can be rehearsed at any time.
 
 mod passes;
 
@@ -23,14 +23,14 @@ use tokio::time::timeout;
 use super::{blocked, state_after};
 use crate::{Services, operation::checked, znode::substitute_acl};
 
-/// An empty ensemble counts ZooKeeper's own znodes, and those of its operator.
+/// Even an empty ensemble has ZooKeeper's own znodes and those of its operator.
 const OF_AN_EMPTY_ONE: u64 = 7;
-/// The offered ensembles at which the page tries to sign in, and how long it waits for them.
+/// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Services {
-    /// The newest restores of an ensemble's backups, as far as their ensembles may be seen.
+    /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
     pub async fn list_restores(&self, cx: &OpContext, name: &EnsembleName) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
@@ -39,7 +39,7 @@ impl Services {
         Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
     }
 
-    /// Begins a restore. One that failed is gone on with by asking for it again.
+    /// Starts a restore. Requesting a failed restore again resumes it.
     pub async fn restore_backup(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, form: &RestoreForm) -> Result<Restore> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
@@ -107,7 +107,7 @@ impl Services {
         Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }
 
-    /// Ensembles to offer: those that look empty, and those where a restore broke off, unless they refuse Menagerie.
+    /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore, unless they refuse Menagerie.
     pub(super) async fn restore_targets(&self, cx: &OpContext, restores: &[Restore]) -> Result<Vec<String>> {
         let rights = cx.rights();
         let resumable = self.resumable_targets(restores).await?;

@@ -1,4 +1,4 @@
-//! Which backups are removed. A series of empty or incomplete ones must never push out the last good one.
+//! The retention policy. A series of empty or incomplete backups must never push out the last good one.
 
 use std::cmp::Reverse;
 
@@ -26,8 +26,8 @@ pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
 
 /// Returns the backups to remove. `all` is newest first.
 ///
-/// Beside the newest `keep`, these stay: the newest complete one, and of those before a drop the newest `keep` and the largest. If the newest complete
-/// one is among the `unchecked`, the newest that is known to be complete stays too.
+/// Retains the newest `keep`, the newest complete one and, among those before a drop, the newest `keep` and the largest. If the newest
+/// complete one is in `unchecked`, also retains the newest that is known to be complete.
 pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
     let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
     let Some(first_old) = done().nth(keep) else { return Vec::new() };
@@ -45,7 +45,7 @@ pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Time
 mod tests {
     use super::*;
 
-    /// Makes backups with these numbers of znodes and hidden digests, keeping two. Returns the positions of those that are left.
+    /// Simulates backups with these numbers of znodes and hidden digests, keeping two. Returns the positions of the retained ones.
     fn left_after(series: &[(u64, u64)]) -> Vec<i64> {
         let mut all: Vec<Backup> = Vec::new();
         for (position, &(znodes, hidden_digests)) in (0..).zip(series) {

@@ -1,4 +1,5 @@
-//! A member's own snapshot, handed on as it comes. It holds every znode whatever its ACL says, so it is for administrators, and recorded.
+//! Streams a member's native snapshot to the caller. It contains every znode regardless of ACLs, so it is audited and limited to
+//! administrators.
 
 use std::{sync::Arc, time::Duration};
 
@@ -16,7 +17,7 @@ use crate::Services;
 const OPEN: Duration = Duration::from_secs(5);
 
 impl Services {
-    /// Has a member write a snapshot: a follower, where there is one.
+    /// Requests a snapshot from a member, preferring a follower.
     pub async fn take_snapshot(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
@@ -28,7 +29,8 @@ impl Services {
             .await
     }
 
-    /// The AdminServer of a member that has the command. Before 3.9.4 it can alter the live tree (ZOOKEEPER-4872).
+    /// Returns the AdminServer of a member that supports the `snapshot` command. Before 3.9.4 the command can alter the live tree
+    /// (ZOOKEEPER-4872).
     pub(super) fn snapshot_place(&self, name: &EnsembleName) -> Option<Place> {
         let mut members = self.answering(name);
         members.retain(|member| member.fresh().and_then(|srvr| number(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 4)));
@@ -39,7 +41,7 @@ impl Services {
     async fn snapshot_at(&self, cx: &OpContext, name: &EnsembleName, place: &Place) -> Result<Download> {
         let silent = || blocked(BackupObstacle::NoSnapshots);
         let cluster = self.clusters.find(&name.cluster).ok_or_else(silent)?;
-        // A root that is open to anyone asks for a name all the same. No password is sent where that will do.
+        // The command requires a login even if the root is open to anyone. Try a dummy first, so that no password is sent needlessly.
         let mut logins = vec![("menagerie".to_owned(), "anyone".into())];
         for (credential, password) in self.digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));

@@ -1,4 +1,4 @@
-//! What members said about their clients, shared by all requests, so that open pages don't multiply the load on an ensemble.
+//! Caches the members' client reports across requests, so that open pages don't multiply the load on an ensemble.
 
 use std::{sync::Arc, time::Duration};
 
@@ -15,7 +15,7 @@ const KEPT: Duration = Duration::from_secs(30);
 
 type Slot<T> = Arc<Mutex<Option<(Instant, Arc<T>)>>>;
 
-/// The last answer of each ensemble, with the time at which its fetch began.
+/// The last response of each ensemble, with the time at which its fetch began.
 pub struct Shared<T>(Cache<EnsembleName, Slot<T>>);
 
 impl<T: Send + Sync + 'static> Default for Shared<T> {
@@ -25,7 +25,7 @@ impl<T: Send + Sync + 'static> Default for Shared<T> {
 }
 
 impl<T: Send + Sync + 'static> Shared<T> {
-    /// Returns an answer whose fetch began at most `max_age` before this call.
+    /// Returns a response whose fetch began at most `max_age` before this call.
     pub async fn get(&self, name: &EnsembleName, max_age: Duration, fetch: impl Future<Output = T>) -> Arc<T> {
         let asked_at = Instant::now();
         let slot = self.0.get_with_by_ref(name, async { Slot::default() }).await;

@@ -1,4 +1,4 @@
-//! How many watches each client has. A server fires no watch while it lists them, so one that has many is not asked.
+//! Counts each client's watches. ZooKeeper fires no watches while it lists them, so members with many are skipped.
 
 use std::collections::HashMap;
 

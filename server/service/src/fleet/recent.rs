@@ -1,5 +1,7 @@
-//! Answers about the fleet that were just made. A change wakes every open stream at once, and most of them show the same page to people with
-//! the same rights; programs ask the same list again and again. Each answer is made once for all of them.
+//! A short-lived cache of fleet responses.
+//!
+//! A change wakes every open stream at once, and most of them show the same page to users with the same permissions. API clients also poll
+//! the same list repeatedly. Each response is built once for all of them.
 
 use std::{
     collections::HashMap,
@@ -12,22 +14,22 @@ use menagerie_state::Revision;
 
 use crate::OpenOperations;
 
-/// While nothing but counters moved, an answer stands for so long, in milliseconds. Streams send counters far less often.
+/// The lifetime of a response while only counters change. Streams send counters far less often.
 const STANDS_MS: i64 = 200;
-/// Answers kept: so many different ones at one moment are seldom asked for, and each holds up to 500 rows. Beyond that they are made anew.
+/// The size at which the cache is cleared. More distinct responses are rarely needed at once, and each holds up to 500 rows.
 const KEPT: usize = 32;
 
-/// What is asked, and what may be seen.
+/// A request, with the scopes that its caller may view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Asked<K> {
     pub scopes: Vec<Scope>,
     pub what: K,
 }
 
-/// What an answer is made of.
+/// The state from which a response is built.
 #[derive(Clone, Debug)]
 pub struct Ground {
-    /// The board's revision when more than a counter last changed, read before the rows.
+    /// The status table's revision at the last change to more than a counter. Read before the rows.
     pub changed: Revision,
     pub open: OpenOperations,
     pub clusters: Vec<ClusterState>,
@@ -35,7 +37,7 @@ pub struct Ground {
 }
 
 impl Ground {
-    /// Whether an answer made of this is still right on that ground.
+    /// Returns whether a response built from these inputs is still valid.
     fn holds(&self, on: &Ground) -> bool {
         let same_operations = match (&self.open, &on.open) {
             (Some(a), Some(b)) => Arc::ptr_eq(a, b),
@@ -45,7 +47,7 @@ impl Ground {
     }
 }
 
-/// Answers of one kind; a copy of one costs nothing.
+/// Cached responses of one kind. `V` should be cheap to clone.
 #[derive(Debug)]
 pub struct Recent<K, V>(Mutex<HashMap<Asked<K>, (Ground, V)>>);
 
@@ -56,7 +58,7 @@ impl<K, V> Default for Recent<K, V> {
 }
 
 impl<K: Eq + Hash, V: Clone> Recent<K, V> {
-    /// The answer as it was just made for somebody else, or made now. Two who ask at once may both make it: nobody waits.
+    /// Returns the cached response, or builds it. Concurrent callers may each build it instead of waiting.
     pub fn get(&self, asked: Asked<K>, ground: Ground, make: impl FnOnce(&Asked<K>, &Ground) -> V) -> V {
         let made = self.lock(|kept| kept.get(&asked).filter(|(of, _)| of.holds(&ground)).map(|(_, answer)| answer.clone()));
         if let Some(answer) = made {
@@ -72,7 +74,7 @@ impl<K: Eq + Hash, V: Clone> Recent<K, V> {
         answer
     }
 
-    // Answers are put in whole, so a poisoned lock is as good as any.
+    // Entries are inserted whole, so a poisoned lock is safe to use.
     fn lock<T>(&self, look: impl FnOnce(&mut HashMap<Asked<K>, (Ground, V)>) -> T) -> T {
         look(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
     }
@@ -86,7 +88,7 @@ mod tests {
         Ground { changed, open: None, clusters: vec![], now: Timestamp::from_ms(ms) }
     }
 
-    /// Whether an answer is made when one for everything is there, made of revision 7 at moment 0.
+    /// Returns whether a request misses a cache that holds a response for the whole fleet, built at revision 7 and time 0.
     fn is_made(scopes: Vec<Scope>, on: Ground) -> bool {
         let recent = Recent::default();
         recent.get(Asked { scopes: vec![Scope::Everything], what: "fleet" }, ground(7, 0), |_, _| false);

@@ -1,4 +1,4 @@
-//! Which entries are asked for. It sees them with their secrets masked, so a search cannot guess one.
+//! Filters log entries. Secrets are masked first, so a search cannot be used to guess one.
 
 use std::ops::Range;
 
@@ -18,7 +18,7 @@ use crate::{
     znode::wanted,
 };
 
-/// Lines are read from so many milliseconds earlier, or the end of a stack trace would pass for an entry.
+/// Reading starts this much earlier, so that the end of a stack trace isn't mistaken for an entry.
 const LEAD_MS: i64 = 3_000;
 
 pub(super) struct Filter {
@@ -26,7 +26,7 @@ pub(super) struct Filter {
     text: Option<Regex>,
     with_probes: bool,
     within_ns: Range<i128>,
-    /// From when on lines are needed.
+    /// The time from which lines must be read.
     pub since: Option<Timestamp>,
 }
 

@@ -1,4 +1,4 @@
-//! The log of one container, entry by entry.
+//! Reads one container's log, entry by entry.
 
 use std::{collections::VecDeque, io};
 
@@ -15,7 +15,7 @@ use menagerie_zookeeper::log::Entries;
 
 use super::filter::Filter;
 
-/// Lines from the end that mostly fill a page, and those that are read at most.
+/// The number of trailing lines that usually fills a page.
 const NEAR: u32 = 1_000;
 pub(super) const FAR: u32 = 100_000;
 
@@ -42,7 +42,7 @@ impl Source<'_> {
         Ok(Reader { lines: lines.fuse(), entries: Entries::of(*myid, pod, self.previous), lines_read: 0 })
     }
 
-    /// The newest entries that match: one more than a page holds, if there are so many.
+    /// Returns the newest matching entries, up to one more than a page holds.
     pub async fn newest(&self, filter: &Filter) -> io::Result<Vec<LogEntry>> {
         let mut newest = VecDeque::new();
         for tail in [NEAR, 10 * NEAR, FAR] {
@@ -54,7 +54,7 @@ impl Source<'_> {
                 }
                 newest.push_back(entry);
             }
-            // Kubernetes counts each piece of a long line, so a full tail may have fewer lines than were asked for.
+            // Kubernetes counts each fragment of a long line, so a full tail may have fewer lines than requested.
             if newest.len() > LogPage::SIZE || reader.lines_read < tail / 2 {
                 break;
             }
@@ -64,7 +64,7 @@ impl Source<'_> {
 }
 
 impl Reader {
-    /// The next entry that matches.
+    /// Returns the next matching entry.
     pub async fn next(&mut self, filter: &Filter) -> io::Result<Option<LogEntry>> {
         while let Some(line) = self.lines.try_next().await? {
             self.lines_read += 1;

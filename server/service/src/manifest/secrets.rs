@@ -13,7 +13,7 @@ pub fn mask(value: &mut Value) {
     match value {
         Value::String(text) => *text = text.split('\n').map(masked).collect::<Vec<_>>().join("\n"),
         Value::Array(items) => {
-            // The words before this one, as far back as `addauth digest` reaches.
+            // The two preceding arguments, enough to recognise `addauth digest`.
             let mut before: [String; 2] = Default::default();
             for item in items {
                 let text = item.as_str().unwrap_or_default().to_owned();
@@ -32,7 +32,7 @@ pub fn mask(value: &mut Value) {
             for (key, value) in fields {
                 match value {
                     Value::Object(variables) if key == "envOverrides" => variables.values_mut().for_each(|value| *value = MASK.into()),
-                    // Passwords come replaced by a text that says which kind they are.
+                    // Passwords have already been replaced by a description of their kind.
                     Value::String(_) if key.to_ascii_lowercase().contains("password") => {}
                     Value::String(_) if holds_secret(key) || (is_authorization && key == "value") => *value = MASK.into(),
                     _ => mask(value),

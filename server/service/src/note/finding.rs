@@ -1,4 +1,4 @@
-//! Findings over the fleet, and accepting them: recorded, for a reason, and until a day.
+//! Lists and accepts findings across the fleet. An acceptance is audited, and has a reason and an expiry date.
 
 use menagerie_core::{
     context::OpContext,
@@ -17,7 +17,7 @@ use serde_json::json;
 use crate::{Services, access::check::days, operation::checked};
 
 impl Services {
-    /// What is wrong in the part of the fleet that may be seen.
+    /// Lists the findings of the ensembles visible to the caller.
     pub fn list_findings(&self, cx: &OpContext) -> FindingsPage {
         let (rights, now) = (cx.rights(), self.clock.now());
         let statuses = self.visible(&rights.scopes(Verb::View));
@@ -30,13 +30,13 @@ impl Services {
         FindingsPage { groups, accepted, ensembles: statuses.len() as u32, now }
     }
 
-    /// What was accepted of an ensemble.
+    /// Returns an ensemble's unexpired acceptances.
     pub(crate) fn accepted_of(&self, name: &EnsembleName) -> Vec<Acceptance> {
         let now = self.clock.now();
         self.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
     }
 
-    /// Accepts a finding that an ensemble has.
+    /// Accepts one of an ensemble's current findings.
     pub async fn accept_finding(&self, cx: &OpContext, name: &EnsembleName, form: &AcceptForm) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let status = self.status_of(name)?;
@@ -55,7 +55,7 @@ impl Services {
         self.refresh_notes().await
     }
 
-    /// Lets a finding count again.
+    /// Withdraws the acceptance of a finding.
     pub async fn reopen_finding(&self, cx: &OpContext, name: &EnsembleName, kind: &str) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let before = json!({ "finding": kind });

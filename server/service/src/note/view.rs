@@ -1,4 +1,4 @@
-//! Saved views: an address of the fleet under a name, for oneself or for those who see the same ensembles.
+//! Saved views: named fleet URLs, either private or shared with users who see the same ensembles.
 
 use menagerie_core::{
     context::OpContext,
@@ -15,12 +15,12 @@ use uuid::Uuid;
 
 use crate::{Services, access::check, operation::invalid};
 
-/// Views of one account. Shared ones go into every page of everybody who sees them.
+/// The limit per account. Shared views are included in every page of every user who sees them.
 const MAX_VIEWS: u16 = 30;
 const MAX_QUERY_CHARS: u16 = 2_000;
 
 impl Services {
-    /// Those that whoever asks has: their own, and what is shared by those with a role on the same part of the fleet.
+    /// Returns the caller's views, and those shared by users whose scopes overlap the caller's.
     pub(crate) fn views(&self, cx: &OpContext) -> Vec<SavedView> {
         let (account, administers) = (cx.account(), cx.rights().may_everywhere(Verb::Admin));
         let views = self.notes.views.borrow().clone();
@@ -40,7 +40,6 @@ impl Services {
         own.map(view).collect()
     }
 
-    /// Saves one.
     pub async fn save_view(&self, cx: &OpContext, name: &str, query: &str, is_shared: bool) -> Result<()> {
         let name = check::name(name)?;
         if is_shared {
@@ -56,7 +55,7 @@ impl Services {
         self.refresh_notes().await
     }
 
-    /// Removes one: one's own, or as an administrator of everything anybody's.
+    /// Removes a view, for its owner or a global administrator.
     pub async fn remove_view(&self, cx: &OpContext, id: &str) -> Result<()> {
         let owner = (!cx.rights().may_everywhere(Verb::Admin)).then(|| cx.account());
         let none = || Error::new(AppError::NoPage, "could not find a saved view");

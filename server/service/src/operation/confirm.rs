@@ -1,5 +1,5 @@
-//! Confirming a plan: it is made again, must be the one that was confirmed, must not be blocked, and is recorded together with its audit row
-//! before anything is touched.
+//! Confirms a plan. The plan is recomputed, must match the confirmed one and must not be blocked. It is stored with its audit record before
+//! anything is changed.
 
 use menagerie_core::{
     context::OpContext,
@@ -15,7 +15,6 @@ use menagerie_store::{BeginError, NewOperation};
 
 use crate::Services;
 
-/// The longest reason that is kept.
 const REASON: u16 = 500;
 
 impl Services {
@@ -28,7 +27,7 @@ impl Services {
         fingerprint: Option<&str>,
     ) -> Result<OperationId> {
         let planned = self.plan(cx, name, intent).await;
-        // Who confirms a plan has seen the ensemble: its being gone is a conflict with what was planned, not a wrong address.
+        // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong URL.
         let gone = |error: Error| match error.kind {
             AppError::NoEnsemble { .. } if fingerprint.is_some_and(|seen| !seen.is_empty()) => outdated(name),
             _ => error,
@@ -36,7 +35,7 @@ impl Services {
         self.begin(cx, planned.map_err(gone)?, reason, fingerprint).await
     }
 
-    /// The checks that every confirmed plan must pass, most telling first, and then the record.
+    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation.
     pub(super) async fn begin(&self, cx: &OpContext, plan: Plan, reason: &str, fingerprint: Option<&str>) -> Result<OperationId> {
         let name = plan.ensemble.clone();
         if let Some(operation) = self.running_on(&name) {
@@ -87,7 +86,7 @@ pub(crate) fn invalid(field: Field, fault: FieldFault) -> Error {
     Error::new(AppError::Invalid { field, fault }, what)
 }
 
-/// The reason without blanks around it: there must be one, and it is kept whole or not at all.
+/// Trims a reason. Rejects one that is empty or too long, and never truncates it.
 pub(crate) fn checked(reason: &str) -> Result<&str> {
     match reason.trim() {
         "" => Err(invalid(Field::Reason, FieldFault::Missing)),

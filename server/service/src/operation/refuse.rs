@@ -1,4 +1,4 @@
-//! The audit of what was asked and refused: it names the kind of the refusal. It never turns a refusal into another one.
+//! Audits refused requests with the kind of refusal. A failure to audit never replaces the original error.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{EnsembleName, OperationId, action::ActionKind, audit::AuditAction, error::AppError, plan::Plan};
@@ -9,7 +9,7 @@ use tracing::error;
 use crate::Services;
 
 impl Services {
-    /// Records a refusal, and passes the answer on. An accepted request was recorded together with its operation.
+    /// Audits `result` if it is a refusal, and returns it. An accepted request was audited with its operation.
     pub(crate) async fn audited(
         &self,
         cx: &OpContext,
@@ -18,11 +18,11 @@ impl Services {
         reason: &str,
         asked: Result<OperationId>,
     ) -> Result<OperationId> {
-        // What the roles do not give is recorded where that is decided.
+        // Permission denials are audited by the authorisation check.
         let refused = asked.as_ref().err().filter(|refused| !matches!(refused.kind, AppError::Forbidden { .. }));
         if let Some(refused) = refused {
             let intent = self.intent(cx, action, name, reason, None);
-            // Nothing was done, so nothing is lost by answering without a record; Postgres away is the likeliest refusal of all.
+            // Nothing was changed, so a missing record is harmless. The likeliest refusal is that Postgres is unavailable.
             if let Err(error) = self.store.record_refused(&intent, refused.kind.key()).await {
                 error!(request_id = cx.request_id, error = %error, "could not record that a request was refused ({})", refused.kind.key());
             }
@@ -30,7 +30,7 @@ impl Services {
         asked
     }
 
-    /// The audit's row of a request: sizes before and after, and the fingerprint that was confirmed.
+    /// Builds a request's audit record, with the sizes before and after and the confirmed fingerprint.
     pub(super) fn intent(&self, cx: &OpContext, action: ActionKind, name: &EnsembleName, reason: &str, plan: Option<&Plan>) -> AuditIntent {
         let intent = AuditIntent::new(cx, audit_action(action), self.clock.now()).on(name).because(reason);
         let Some(plan) = plan else { return intent };

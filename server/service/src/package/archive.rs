@@ -1,5 +1,6 @@
-//! An uploaded archive, opened with care: a tar, plain or packed with gzip or zstd. It may come from anybody's machine, so it is bounded in every
-//! direction: what it unpacks to, how many files, how much a frame may ask for, and no path leads anywhere but into the package.
+//! Unpacks an uploaded tar archive, plain or compressed with gzip or zstd.
+//!
+//! The upload is untrusted. Its decompressed size, file count and zstd window are limited, and no path may escape the package.
 
 use std::{collections::BTreeMap, io::Read};
 
@@ -10,13 +11,11 @@ use ruzstd::{
     encoding::{CompressionLevel, compress_to_vec},
 };
 
-/// Longest upload. The platform's own package has 350 kB before it is packed.
+/// OpenSaola's own package is 350 kB before compression.
 pub const UPLOAD: usize = 4 * 1024 * 1024;
-/// What an archive may unpack to.
 const UNPACKED: usize = 8 * 1024 * 1024;
-/// Files in it.
 const FILES: usize = 512;
-/// What a frame of zstd may ask to be held in memory. Its own tool asks for 8 MiB at most, unless told to do otherwise.
+/// The memory that a zstd frame may demand. By default the `zstd` tool needs at most 8 MiB.
 const WINDOW: u64 = 32 * 1024 * 1024;
 
 const GZIP: [u8; 2] = [0x1f, 0x8b];
@@ -26,13 +25,13 @@ const METADATA: &str = "metadata.yaml";
 /// The files of a package by their path within it.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
-/// The files of an archive, or the first thing that is wrong with it.
+/// Returns an archive's files, or its first error.
 pub fn open(archive: &[u8]) -> Result<Files, PackageFault> {
     let tar = unpacked(archive).map_err(|wrong| PackageFault { file: String::new(), wrong })?;
     rooted(files(&tar)?)
 }
 
-/// The archive as the platform reads it: one folder, named by component and version, in a tar packed with zstd.
+/// Builds the archive that OpenSaola expects: a zstd-compressed tar with one folder, named after the component and version.
 pub fn packed(root: &str, files: &Files) -> std::io::Result<Vec<u8>> {
     let mut tar = tar::Builder::new(Vec::new());
     for (path, bytes) in files {
@@ -57,14 +56,14 @@ fn unpacked(archive: &[u8]) -> Result<Vec<u8>, PackageWrong> {
     }
 }
 
-/// Reads to the end, or to one byte more than is allowed.
+/// Reads to the end, but fails one byte past `MAX_UNPACKED_BYTES`.
 fn within(archive: impl Read) -> Result<Vec<u8>, PackageWrong> {
     let mut tar = Vec::new();
     archive.take(UNPACKED as u64 + 1).read_to_end(&mut tar).map_err(unreadable)?;
     if tar.len() > UNPACKED { Err(PackageWrong::TooLarge { most: UNPACKED as u64 }) } else { Ok(tar) }
 }
 
-/// The memory that a frame asks for, from its header (RFC 8878, 3.1.1.1): the decoder would hold so much before it gave anything away.
+/// Reads a frame's window size from its header (RFC 8878, 3.1.1.1). The decoder would buffer that much before producing output.
 fn window(header: &[u8]) -> Option<u64> {
     let descriptor = *header.first()?;
     let is_single = descriptor & 0x20 != 0;
@@ -73,7 +72,7 @@ fn window(header: &[u8]) -> Option<u64> {
         let base = 1u64 << (10 + exponent);
         return Some(base + base / 8 * mantissa);
     }
-    // The whole content is the window; its length stands after the id of a dictionary.
+    // In a single segment the window is the whole content, whose size follows the dictionary ID.
     let dictionary = [0, 1, 2, 4][usize::from(descriptor & 3)];
     let length = [1, 2, 4, 8][usize::from(descriptor >> 6)];
     let bytes = header.get(1 + dictionary..1 + dictionary + length)?;
@@ -97,13 +96,13 @@ fn files(tar: &[u8]) -> Result<Files, PackageFault> {
         }
         let Some(inside) = inside(&path) else { return Err(at(PackageWrong::Path)) };
         if inside.split('/').any(|part| part.starts_with('.')) {
-            continue; // What machines leave beside files: the platform reads none of it.
+            continue; // OpenSaola ignores hidden files.
         }
         if files.len() == FILES {
             return Err(whole(PackageWrong::TooManyFiles { most: FILES }));
         }
         let mut bytes = Vec::new();
-        // A sparse file says that it is longer than the archive.
+        // A sparse file can be longer than the archive.
         entry.by_ref().take(UNPACKED as u64 + 1).read_to_end(&mut bytes).map_err(|error| at(unreadable(error)))?;
         if files.values().map(Vec::len).sum::<usize>() + bytes.len() > UNPACKED {
             return Err(whole(PackageWrong::TooLarge { most: UNPACKED as u64 }));
@@ -113,14 +112,14 @@ fn files(tar: &[u8]) -> Result<Files, PackageFault> {
     Ok(files)
 }
 
-/// A path that stays where it is unpacked, without the dot that it may begin with.
+/// Strips a leading `./`. Returns `None` if the path could escape the package.
 fn inside(path: &str) -> Option<String> {
     let path = path.strip_prefix("./").unwrap_or(path);
     let is_plain = |part: &str| !matches!(part, "" | "." | "..") && !part.contains(['\\', '\0', ':', '\u{fffd}']);
     path.split('/').all(is_plain).then(|| path.to_owned())
 }
 
-/// The files within the archive's one folder; one that was packed without a folder is as good.
+/// Strips the single top-level folder, if the archive has one.
 fn rooted(files: Files) -> Result<Files, PackageFault> {
     if files.contains_key(METADATA) {
         return Ok(files);

@@ -1,5 +1,6 @@
-//! The dry check that the platform does not make: it takes the package that serves away before it reads the new one, and then may find that it
-//! cannot. Everything that is wrong is told at its file; nothing here asks anybody.
+//! Validates a package offline, and reports every error with its file.
+//!
+//! OpenSaola has no such check. It disables the current package before it reads the new one, which may then prove unreadable.
 
 mod metadata;
 mod objects;
@@ -10,18 +11,18 @@ use sha2::{Digest, Sha256};
 
 use super::archive::{self, Files};
 
-/// A Secret holds 1 MiB, of which its names need a little.
+/// A Secret holds 1 MiB, and its names need a little of that.
 const SECRET: usize = 1_000_000;
 
-/// What was found, and the bytes for the Secret; none where something is wrong.
+/// The result of a check, with the archive for the Secret. The archive is empty if it could not be built.
 pub struct Checked {
     pub check: PackageCheck,
     pub archive: Vec<u8>,
-    /// Baselines by name, which decide what new ensembles can be made of.
+    /// The names of the baselines from which ensembles can be created.
     pub baselines: Vec<String>,
 }
 
-/// Checks an archive by itself. What is published on a cluster already is for others to say.
+/// Checks an archive in isolation, without regard to the packages already on a cluster.
 pub fn check(archive: &[u8]) -> Checked {
     let mut checked = Checked { check: PackageCheck::default(), archive: Vec::new(), baselines: Vec::new() };
     match archive::open(archive) {
@@ -63,7 +64,7 @@ impl Checked {
     }
 }
 
-/// The text of a file, and the document in it.
+/// Returns a file's text and its parsed YAML.
 fn document(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), PackageFault> {
     let at = |wrong| PackageFault { file: path.to_owned(), wrong };
     let text = std::str::from_utf8(bytes).map_err(|_| at(PackageWrong::NotText))?;

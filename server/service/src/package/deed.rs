@@ -1,4 +1,5 @@
-//! Enabling, disabling, removing and healing: planned from the Secret as it is now, refused while somebody needs what would be taken away.
+//! Enables, disables, removes and heals packages. An action is planned from the current Secret, and refused if it would remove something in
+//! use.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use serde_json::json;
 use super::{Settled, refused, settle};
 use crate::{Services, operation::invalid, recorded::Change};
 
-/// Which package, and what about it.
+/// A package and the action to run on it.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
     pub cluster: &'a str,
@@ -26,24 +27,24 @@ pub struct Asked<'a> {
     pub deed: PackageDeed,
 }
 
-/// What a person typed to confirm it.
+/// The user's confirmation of an action.
 #[derive(Clone, Copy, Debug)]
 pub struct Confirmed<'a> {
     pub reason: &'a str,
-    /// The version of the Secret that was seen; without one, as it is now.
+    /// The resource version that the user reviewed. `None` accepts the current one.
     pub seen: Option<&'a str>,
-    /// The package's name, where that has to be typed.
+    /// The name that the user typed, for actions that require it.
     pub typed: Option<&'a str>,
 }
 
 impl Services {
-    /// What a deed would do. Nothing is written.
+    /// Plans an action without writing anything.
     pub async fn plan_package(&self, cx: &OpContext, asked: Asked<'_>) -> Result<PackagePlan> {
         let cluster = self.packages_of(cx, asked.cluster)?;
         planned(cluster, asked).await.map(|(plan, _)| plan)
     }
 
-    /// Does it.
+    /// Runs and audits a confirmed action.
     pub async fn change_package(self: &Arc<Self>, cx: &OpContext, asked: Asked<'_>, confirmed: Confirmed<'_>) -> Result<Settled> {
         let action = action(asked.deed);
         let about = json!({"cluster": asked.cluster, "package": asked.package});
@@ -54,7 +55,7 @@ impl Services {
         self.recorded(cx, &Change { about, ..refusal }, async move { carried_out(&cluster, &plan, &seen).await }).await
     }
 
-    /// A plan that nothing stands in the way of, and that is the one which was confirmed.
+    /// Plans the action, and checks that the plan is unblocked and matches the confirmation.
     async fn ready(&self, cx: &OpContext, asked: Asked<'_>, confirmed: Confirmed<'_>) -> Result<(Arc<Cluster>, PackagePlan, SeenPackage)> {
         let cluster = self.packages_of(cx, asked.cluster)?.clone();
         let (plan, seen) = planned(&cluster, asked).await?;
@@ -112,7 +113,8 @@ async fn carried_out(cluster: &Cluster, plan: &PackagePlan, seen: &SeenPackage) 
     }
 }
 
-/// Takes the order to install them off packages that could not be: the platform would try again at its next start, and take away who serves then.
+/// Removes the install annotation from packages that failed to install. Otherwise OpenSaola would retry at its next start, and disable the
+/// package enabled at that time.
 pub(crate) async fn take_back(cluster: &Cluster, packages: &[&str]) -> Result<()> {
     for package in packages {
         let Some(seen) = cluster.find_package(package).await.map_err(|error| refused(cluster, package, error))? else { continue };
@@ -122,14 +124,14 @@ pub(crate) async fn take_back(cluster: &Cluster, packages: &[&str]) -> Result<()
     Ok(())
 }
 
-/// The same for one that stays for those who name it, with what was said of it.
+/// Cancels the installation and clears the error of a package that must stay because it is still referenced.
 async fn disabled(cluster: &Cluster, package: &str, version: &str) -> Result<Settled> {
     let order = json!({"middleware.cn/install": null, "middleware.cn/installError": null, "middleware.cn/installDigest": null});
     cluster.annotate_package(package, order, version).await.map_err(|error| refused(cluster, package, error))?;
     settle::disabled(cluster, package).await
 }
 
-/// Without the marks of an earlier try, which would keep the platform from trying again.
+/// Requests installation. Clears the annotations of an earlier attempt, which would stop OpenSaola from retrying.
 async fn enabled(cluster: &Cluster, package: &str, version: &str) -> Result<Settled> {
     let asks = json!({"middleware.cn/install": "true", "middleware.cn/installError": null, "middleware.cn/installDigest": null});
     cluster.annotate_package(package, asks, version).await.map_err(|error| refused(cluster, package, error))?;

@@ -1,4 +1,4 @@
-//! What OpenSaola was asked to do and has collected since, beside what it still has.
+//! The history of OpenSaola actions, including those that it has garbage-collected.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -10,21 +10,22 @@ use menagerie_model::{EnsembleName, package::ActionRow};
 
 use crate::Services;
 
-/// Actions on an ensemble's page.
+/// The number of actions on an ensemble's page.
 const NEWEST: usize = 5;
 
-/// The newest actions of each cluster, as Postgres keeps them.
+/// A cache of each cluster's newest actions in Postgres.
 #[derive(Default)]
 pub struct KeptActions(RwLock<HashMap<String, Arc<[ActionRow]>>>);
 
 impl KeptActions {
-    /// Takes what Postgres keeps of a cluster.
+    /// Replaces a cluster's cached actions.
     pub fn set(&self, cluster: &str, rows: Vec<ActionRow>) {
         self.0.write().unwrap_or_else(PoisonError::into_inner).insert(cluster.to_owned(), rows.into());
     }
 
-    /// The actions of a cluster that are wanted, those that are there and those that are no more, the newest first. `are_all` says whether what is not
-    /// there has been collected.
+    /// Merges the live and stored actions that pass `filter`, newest first.
+    ///
+    /// `is_complete` says that `live` has every existing action, so the others have been garbage-collected.
     fn join(&self, cluster: &str, mut there: Vec<ActionRow>, are_all: bool, is_wanted: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
         there.retain(&is_wanted);
         let kept = self.0.read().unwrap_or_else(PoisonError::into_inner).get(cluster).cloned().unwrap_or_default();
@@ -37,12 +38,12 @@ impl KeptActions {
 }
 
 impl Services {
-    /// The actions of a cluster that are wanted, the newest first.
+    /// Returns a cluster's actions that pass `filter`, newest first.
     pub(super) fn actions(&self, cluster: &Cluster, is_wanted: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
         self.kept_actions.join(cluster.name(), cluster.actions(), cluster.sees_actions(), is_wanted)
     }
 
-    /// What the platform was lately asked to do to an ensemble, the newest first.
+    /// Returns the latest OpenSaola actions on an ensemble, newest first.
     pub(crate) fn actions_on(&self, name: &EnsembleName) -> Vec<ActionRow> {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return Vec::new() };
         let mut actions = self.actions(cluster, |action| action.ensemble == *name);

@@ -1,4 +1,5 @@
-//! MiddlewareOperators: planned from the object as it is now and from who lives on what it would write, confirmed, and recorded before and after.
+//! Creates and changes MiddlewareOperators. A change is planned from the current object and its dependants, confirmed, and audited before
+//! and after.
 
 mod act;
 mod own;
@@ -23,7 +24,7 @@ use serde_json::json;
 use super::{Confirmed, Settled};
 use crate::{Services, operation::invalid, recorded::Change};
 
-/// Which operator, and what about it.
+/// An operator and the action to run on it.
 #[derive(Clone, Copy, Debug)]
 pub struct AskedOperator<'a> {
     pub cluster: &'a str,
@@ -33,7 +34,7 @@ pub struct AskedOperator<'a> {
 }
 
 impl Services {
-    /// The form of a new operator, its faults, and its review.
+    /// Loads the form for a new operator. With `review=yes`, adds its errors or its plan.
     pub async fn get_operator(&self, cx: &OpContext, form: OperatorForm) -> Result<OperatorPage> {
         let cluster = self.with_platform(cx, &form.cluster)?;
         let namespaces = cluster.offer().namespaces;
@@ -47,13 +48,13 @@ impl Services {
         Ok(OperatorPage { namespaces, form, faults, plan })
     }
 
-    /// What making one would do; the form's first fault where it has any. Nothing is written.
+    /// Plans a new operator without writing anything. Fails with the form's first error.
     pub async fn plan_new_operator(&self, cx: &OpContext, form: &OperatorForm) -> Result<OperatorPlan> {
         let cluster = self.with_platform(cx, &form.cluster)?;
         plan::new(cluster, &plan::wished(cluster, form)?).await
     }
 
-    /// Makes one. `seen` names the package that a person saw it made of.
+    /// Creates an operator. Here the confirmation's reviewed version is the name of the package that the user saw.
     pub async fn create_operator(self: &Arc<Self>, cx: &OpContext, form: &OperatorForm, confirmed: Confirmed<'_>) -> Result<Settled> {
         let about = json!({"cluster": form.cluster, "operator": full(&form.namespace, &form.name)});
         let refusal = Change { action: AuditAction::CreateOperator, reason: confirmed.reason, ensemble: None, about };
@@ -63,13 +64,13 @@ impl Services {
         self.recorded(cx, &Change { about, ..refusal }, async move { act::create(&cluster, &spec).await }).await
     }
 
-    /// What a change of one would do. Nothing is written.
+    /// Plans a change to an operator without writing anything.
     pub async fn plan_operator(&self, cx: &OpContext, asked: AskedOperator<'_>) -> Result<OperatorPlan> {
         let cluster = self.packages_of(cx, asked.cluster)?;
         plan::change(cluster, asked).await.map(|(plan, _)| plan)
     }
 
-    /// Does it.
+    /// Runs and audits a confirmed change.
     pub async fn change_operator(self: &Arc<Self>, cx: &OpContext, asked: AskedOperator<'_>, confirmed: Confirmed<'_>) -> Result<Settled> {
         let about = json!({"cluster": asked.cluster, "operator": full(asked.namespace, asked.name)});
         let refusal = Change { action: action(asked.deed), reason: confirmed.reason, ensemble: None, about };
@@ -93,7 +94,7 @@ impl Services {
         Ok((cluster, spec, plan))
     }
 
-    /// A plan that nothing stands in the way of, and that is the one which was confirmed.
+    /// Plans the change, and checks that the plan is unblocked and matches the confirmation.
     async fn ready_operator(
         &self,
         cx: &OpContext,
@@ -109,7 +110,7 @@ impl Services {
         Ok((cluster, plan, seen))
     }
 
-    /// The registry and the project of the images that are configured for the package, where nothing was typed.
+    /// Fills an empty repository and project from the configured OpenSaola images.
     fn prefilled(&self, form: OperatorForm) -> OperatorForm {
         let of_package = self.config.versions.iter().filter(|offer| offer.driver == DriverKind::OpenSaola);
         let known = of_package.filter_map(|offer| repository(&offer.version, &offer.image)?.split_once('/')).next();
@@ -139,7 +140,6 @@ fn missing(operator: &str) -> Error {
     Error::new(AppError::NoOperator { operator: operator.to_owned() }, format!("could not find operator `{operator}`"))
 }
 
-/// What a write that was not done means for an operator.
 fn refused(cluster: &Cluster, operator: &str, error: WriteError) -> Error {
     match error {
         WriteError::Gone { .. } => missing(operator).because(error),

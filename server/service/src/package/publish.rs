@@ -1,4 +1,4 @@
-//! Publishing: an archive is checked whole before the platform hears of it, and only a clean one is sent.
+//! Publishes packages. An archive reaches OpenSaola only after it passes every check.
 
 use std::sync::Arc;
 
@@ -23,26 +23,26 @@ use super::{
 use crate::{Services, recorded::Change};
 
 impl Services {
-    /// The page that publishes.
+    /// Loads the publish page.
     pub fn get_publish(&self, cx: &OpContext, cluster: &str) -> Result<PublishPage> {
         let cluster = self.with_platform(cx, cluster)?;
         let namespace = cluster.packages().namespace;
         Ok(PublishPage { cluster: cluster.name().to_owned(), namespace, most: UPLOAD, reviewed: None })
     }
 
-    /// Whether the actor may publish there: asked before an archive is read.
+    /// Checks that the caller may publish to the cluster. Call this before reading the upload.
     pub fn may_publish(&self, cx: &OpContext, cluster: &str) -> Result<()> {
         self.with_platform(cx, cluster).map(drop)
     }
 
-    /// The dry check. Nothing is written.
+    /// Checks an archive without writing anything.
     pub async fn check_package(&self, cx: &OpContext, cluster: &str, archive: Vec<u8>) -> Result<Reviewed> {
         let Checked { check, archive, .. } = checked(self.with_platform(cx, cluster)?, archive).await?;
         let archive = if check.faults.is_empty() { URL_SAFE_NO_PAD.encode(archive) } else { String::new() };
         Ok(Reviewed { check, archive })
     }
 
-    /// Publishes an archive for a reason. `seen` names the package that a person saw it replace; without one, whatever is enabled now.
+    /// Publishes an archive. `expected` names the package that the user agreed to replace, and `None` accepts whichever is enabled.
     pub async fn publish_package(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -70,7 +70,7 @@ impl Services {
         Ok((check, settled))
     }
 
-    /// An archive without any fault, which would replace what a person saw.
+    /// Checks that the archive has no errors and would replace the `expected` package.
     async fn clean(&self, cx: &OpContext, cluster: &str, archive: Vec<u8>, seen: Option<&str>) -> Result<(Arc<Cluster>, Checked)> {
         let cluster = self.with_platform(cx, cluster)?.clone();
         let checked = checked(&cluster, archive).await?;
@@ -85,9 +85,9 @@ impl Services {
     }
 }
 
-/// The check of the archive by itself, and beside what is there.
+/// Checks the archive, both in isolation and against the cluster's packages.
 async fn checked(cluster: &Cluster, archive: Vec<u8>) -> Result<Checked> {
-    // Unpacking and reading take tens of milliseconds of a processor.
+    // Unpacking and parsing take tens of milliseconds of CPU time.
     let checking = tokio::task::spawn_blocking(move || check::check(&archive)).await;
     let mut checked = checking.map_err(|error| Error::internal("could not check a package").because(error))?;
     let known = cluster.packages().packages;
@@ -113,7 +113,7 @@ fn unclean(faults: Vec<PackageFault>) -> Error {
     Error::new(AppError::PackageFaults { faults }, "could not publish a package: its check found faults")
 }
 
-/// The one conflict of a create is another object of that name.
+/// Maps the error of a create request, where a conflict can only mean that the name is taken.
 fn taken(cluster: &Cluster, name: &str, error: WriteError) -> Error {
     match error {
         WriteError::Conflict { .. } => unclean(vec![exists(name)]).because(error),

@@ -1,4 +1,4 @@
-//! Waiting for the platform's answer, no longer than a person waits for a page.
+//! Waits for OpenSaola to apply a change, but no longer than a user will wait for a page.
 
 mod operator;
 
@@ -17,20 +17,20 @@ use tokio::time::{Instant, sleep};
 
 use super::refused;
 
-/// The platform answers within a second when it runs.
+/// A running OpenSaola responds within a second.
 const WAIT: Duration = Duration::from_secs(30);
 const LOOK: Duration = Duration::from_millis(200);
 
-/// What became of a change that was written.
+/// The state of a change after it was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Settled {
-    /// The platform did it.
+    /// The change has been applied.
     Done,
-    /// It is written, and the platform has not answered yet.
+    /// OpenSaola has not responded yet.
     Waiting,
 }
 
-/// Waits until the package is enabled, or could not be.
+/// Waits until the package is enabled, or has failed to install.
 pub(crate) async fn installed(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move {
         match row(cluster, package) {
@@ -42,8 +42,8 @@ pub(crate) async fn installed(cluster: &Cluster, package: &str) -> Result<Settle
     .await
 }
 
-/// Waits until the package is not enabled any more. A request that the platform refused is taken back: else it would be carried out at some later
-/// time, when nobody thinks of it.
+/// Waits until the package is disabled. Cancels the request if OpenSaola refuses it, because it would otherwise take effect unexpectedly
+/// later.
 pub(crate) async fn uninstalled(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move {
         if row(cluster, package).is_some_and(|row| row.state == PackageState::Disabled) {
@@ -63,13 +63,13 @@ pub(crate) async fn disabled(cluster: &Cluster, package: &str) -> Result<Settled
     until(|| async move { Ok(row(cluster, package).is_none_or(|row| row.state == PackageState::Disabled)) }).await
 }
 
-/// Waits until nothing is left of the package.
+/// Waits until the package is gone.
 pub(crate) async fn removed(cluster: &Cluster, package: &str) -> Result<Settled> {
     until(|| async move { Ok(row(cluster, package).is_none()) }).await
 }
 
-/// Waits until an ensemble has the package of that version. What the platform cannot carry out is taken back at once: until then it would ignore
-/// every other change.
+/// Waits until an ensemble uses this package version. Cancels a failed update immediately, because until then OpenSaola ignores every other
+/// change.
 pub(crate) async fn updated(cluster: &Cluster, name: &EnsembleName, version: &str) -> Result<Settled> {
     until(|| async move {
         let Some(named) = cluster.package_of(name) else { return Ok(false) };
@@ -86,7 +86,7 @@ pub(crate) async fn updated(cluster: &Cluster, name: &EnsembleName, version: &st
     .await
 }
 
-/// Waits until nothing is asked for any more.
+/// Waits until the ensemble has no pending update.
 pub(crate) async fn taken_back(cluster: &Cluster, name: &EnsembleName) -> Result<Settled> {
     until(|| async move { Ok(cluster.package_of(name).is_none_or(|named| named.asked.is_none())) }).await
 }

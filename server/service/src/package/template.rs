@@ -1,12 +1,12 @@
-//! Whether a template of Go can be read: every action is closed, and every block has its end. What it makes of its values only the platform knows.
+//! Checks the syntax of Go templates: every action is closed and every block has its `end`. Only OpenSaola can evaluate them.
 
 use menagerie_model::package::TemplateFault;
 
 const BLOCKS: [&str; 5] = ["if", "range", "with", "define", "block"];
-/// Of a text that is not closed so much is shown.
+/// The number of characters quoted from an unclosed action.
 const SHOWN: usize = 40;
 
-/// The first thing that is wrong.
+/// Returns the first syntax error.
 pub fn fault(text: &str) -> Option<TemplateFault> {
     let mut open: Vec<&str> = Vec::new();
     let mut rest = text;
@@ -27,7 +27,7 @@ pub fn fault(text: &str) -> Option<TemplateFault> {
     open.pop().map(|word| TemplateFault::NoEnd { word: word.to_owned() })
 }
 
-/// Where an action ends; quotes and comments may hold anything, also braces.
+/// Returns the offset of an action's closing braces, skipping any in strings and comments.
 fn length(action: &str) -> Option<usize> {
     let bytes = action.as_bytes();
     let comment = action.trim_start_matches('-').trim_start();
@@ -43,7 +43,7 @@ fn length(action: &str) -> Option<usize> {
     None
 }
 
-/// The place after the closing quote.
+/// Returns the offset after the closing quote.
 fn closed(bytes: &[u8], from: usize, quote: u8) -> Option<usize> {
     let mut at = from;
     while let Some(&byte) = bytes.get(at) {

@@ -1,4 +1,4 @@
-//! Giving an ensemble the package that is enabled, and taking back what the platform cannot carry out.
+//! Updates an ensemble to the enabled package, and cancels updates that OpenSaola cannot apply.
 
 use std::sync::Arc;
 
@@ -13,18 +13,18 @@ use serde_json::json;
 use super::{Settled, refused, settle};
 use crate::{Services, recorded::Change};
 
-/// What a person confirmed.
+/// The user's confirmation of a package update.
 #[derive(Clone, Copy, Debug)]
 pub struct ConfirmedUpdate<'a> {
-    /// Whether what was asked for is taken back.
+    /// Whether to cancel the pending update.
     pub takes_back: bool,
     pub reason: &'a str,
-    /// The version of the object that was seen; without one, as it is now.
+    /// The resource version that the user reviewed. `None` accepts the current one.
     pub seen: Option<&'a str>,
 }
 
 impl Services {
-    /// What asking for another package would do; where something hangs, what taking it back would.
+    /// Plans a package update or, by default if one is stuck, its cancellation.
     pub fn plan_package_update(&self, cx: &OpContext, name: &EnsembleName, takes_back: Option<bool>) -> Result<PackageUpdate> {
         cx.authorize(Verb::Upgrade, name)?;
         self.status_of(name)?;
@@ -45,7 +45,7 @@ impl Services {
         Ok(update.wishing(wish))
     }
 
-    /// Asks for it, or takes it back.
+    /// Requests or cancels a package update.
     pub async fn update_package(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, confirmed: ConfirmedUpdate<'_>) -> Result<Settled> {
         let action = if confirmed.takes_back { AuditAction::CancelPackageUpdate } else { AuditAction::UpdatePackage };
         let refusal = Change { action, reason: confirmed.reason, ensemble: Some(name), about: json!({}) };
@@ -62,7 +62,7 @@ impl Services {
         if let Some(obstacle) = update.obstacle.clone() {
             return Err(Error::new(AppError::PackageBlocked { obstacle }, what()));
         }
-        // What hangs may be what keeps an operation from ending.
+        // Cancelling stays possible, because the stuck update may be what blocks the operation.
         if let Some(operation) = self.running_on(name).filter(|_| !confirmed.takes_back) {
             return Err(Error::new(AppError::Busy { operation }, what()));
         }

@@ -1,4 +1,4 @@
-//! What can be done to an ensemble, each deed with the first thing in its way.
+//! Lists the actions on an ensemble, each with its first blocker.
 
 use menagerie_model::{
     EnsembleStatus,
@@ -11,7 +11,7 @@ use menagerie_model::{
 use crate::Services;
 
 impl Services {
-    /// What can be done to an ensemble now, with the reason where it cannot. From memory alone.
+    /// Returns an ensemble's actions, with the reason for each blocked one. Uses only in-memory state.
     pub fn abilities(&self, status: &EnsembleStatus) -> Vec<Ability> {
         let Some(observed) = self.present.observed(&status.name) else { return Vec::new() };
         let running = self.running_on(&status.name);
@@ -39,7 +39,7 @@ impl Services {
             ability(ActionKind::Start, plan::start::obstacle),
             ability(ActionKind::Delete, plan::delete::obstacle),
         ];
-        // Only where there is something to repair or to replace: elsewhere the word would only worry.
+        // Offer Repair and Replace only when needed, since they would otherwise alarm users.
         let now = self.situation(status, &observed, None, &[]);
         if running.is_none() && plan::replace::candidate(&now).is_some() {
             all.insert(0, ability(ActionKind::Replace, |s| plan::replace::obstacle(s, plan::replace::candidate(s)?)));
@@ -50,7 +50,7 @@ impl Services {
         all
     }
 
-    /// The deed that leads back from a change that came to nothing, where it is needed and may be asked for.
+    /// Returns the action that recovers from a failed change, if it is needed and not blocked.
     pub fn way_out(&self, status: &EnsembleStatus) -> Option<ActionKind> {
         let repair = self.abilities(status).into_iter().find(|ability| ability.action == ActionKind::Repair);
         repair.filter(|repair| repair.blocked_by.is_none()).map(|repair| repair.action)

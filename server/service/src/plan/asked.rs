@@ -1,5 +1,5 @@
-//! What a plan needs that nobody has in memory, asked when it is made: the template and the settings of before for a repair, and what is left of a member
-//! that is to be replaced.
+//! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, and a member's leftovers for a
+//! replacement.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::WriteError;
@@ -21,10 +21,9 @@ use menagerie_model::{
 
 use crate::Services;
 
-/// Operations that are looked through for the newest change of settings.
+/// The number of operations searched for the latest settings change.
 const RECENT: u32 = 20;
 
-/// The answers.
 #[derive(Default)]
 pub(super) struct Asked {
     pub before: Before,
@@ -32,7 +31,7 @@ pub(super) struct Asked {
 }
 
 impl Services {
-    /// Asks for what a wish needs; nothing for most.
+    /// Fetches the inputs that an intent needs. Most need none.
     pub(super) async fn asked_for(&self, name: &EnsembleName, intent: &Intent) -> Result<Asked> {
         match intent {
             Intent::Repair => Ok(Asked { before: self.served_before(name).await?, ..Asked::default() }),
@@ -41,7 +40,7 @@ impl Services {
         }
     }
 
-    /// By what the members of an ensemble of our own layout served before a change that came to nothing.
+    /// Returns the template and settings with which the members served before a failed change. Applies only to Menagerie's own layout.
     async fn served_before(&self, name: &EnsembleName) -> Result<Before> {
         let (status, observed) = self.known(name)?;
         let now = self.situation(&status, &observed, None, &[]);
@@ -61,7 +60,8 @@ impl Services {
         Ok(before)
     }
 
-    /// The way back of each setting that was changed, from its present value. What an earlier release wrote stands in the plan that was stored.
+    /// Returns the changes that revert each changed setting from its current value. Changes made by an earlier release are read from the
+    /// stored plan.
     async fn settings_before(
         &self,
         status: &EnsembleStatus,
@@ -87,7 +87,7 @@ impl Services {
         })
     }
 
-    /// What is left of a member: its claim by the uid that it has now, and whether its node is.
+    /// Returns the current UIDs of a member's claims, and whether its node is lost.
     async fn remains(&self, name: &EnsembleName, myid: MyId) -> Result<Remains> {
         let status = self.status_of(name)?;
         let Some(member) = status.members.iter().find(|member| member.myid == myid) else { return Ok(Remains::default()) };
@@ -107,7 +107,7 @@ impl Services {
     }
 }
 
-/// An answer; a refusal is none, and what the panel may not do is said by a guard.
+/// Turns a refusal into `None`, because a guard reports missing permissions. Fails only if the cluster is unreachable.
 fn told<T>(name: &EnsembleName, answer: Result<T, WriteError>) -> Result<Option<T>> {
     match answer {
         Ok(told) => Ok(Some(told)),

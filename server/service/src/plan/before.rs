@@ -1,4 +1,4 @@
-//! Whether the pods that a plan deletes can come back, asked before the first of them goes: once for the plan, and again by the engine for each pod.
+//! Checks that the pods which a plan deletes can be recreated. Runs once for the plan, and again in the engine before each pod.
 
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_kubernetes::{Hand, Leaving};
@@ -13,7 +13,7 @@ use menagerie_model::{
 use crate::Services;
 
 impl Services {
-    /// Adds to a plan what is in the way of its pods' return, and what they will have otherwise than now.
+    /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they will change.
     pub(super) async fn look_before(&self, plan: &mut Plan) {
         let Ok((status, observed)) = self.known(&plan.ensemble) else { return };
         if let Some(lost) = self.chroots_lost(&observed, &plan.intent).await {
@@ -58,7 +58,7 @@ impl Services {
         }
     }
 
-    /// Whose data a deletion takes along.
+    /// Warns about the Stackable chroots whose data a deletion destroys.
     async fn chroots_lost(&self, observed: &ObservedEnsemble, intent: &Intent) -> Option<Guard> {
         let cluster = self.clusters.find(&observed.name.cluster)?;
         let size = observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable)?;
@@ -69,7 +69,7 @@ impl Services {
         (!objects.is_empty()).then(|| Guard::warns(GuardFact::ChrootsLost { objects }))
     }
 
-    /// Who else has the ensemble in hand. Without an answer nobody is known to.
+    /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't block it.
     async fn held_elsewhere(&self, name: &EnsembleName) -> Option<Guard> {
         let cluster = self.clusters.find(&name.cluster)?;
         match cluster.hand(&name.namespace, &self.stateful_set(name), self.clock.now()).await {
@@ -78,7 +78,7 @@ impl Services {
         }
     }
 
-    /// What is in the way of one pod's return, just before it goes.
+    /// Returns what would stop one pod from being recreated. Call this just before deleting it.
     pub async fn keeps_away(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
         let before = self.before(observed, intent, &[pod.to_owned()]).await?;
         Guard::obstacle(plan::before::guards(&before))
@@ -94,18 +94,19 @@ impl Services {
     }
 }
 
-/// What a new pod is made of is then the plan's own business, and said by its other guards.
+/// Returns whether the plan itself defines the new pods, in which case its other guards cover them.
 const fn writes_template(intent: &Intent) -> bool {
     matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair)
 }
 
-/// The pods that go, in that order: those that this panel deletes, or all where whoever runs the ensemble replaces them, the highest first.
+/// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner replaces them, all from the highest ordinal
+/// down.
 fn leaving(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
     let deleted = |step: &Step| if let Step::RestartMember { pod, .. } = step { Some(pod.clone()) } else { None };
     let pods: Vec<String> = plan.steps.iter().filter_map(|planned| deleted(&planned.step)).collect();
     let by_others = |step: &Step| matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. });
     if pods.is_empty() && plan.steps.iter().any(|planned| by_others(&planned.step)) {
-        // One that does not come up is replaced before all others, or they would wait for it.
+        // A member that fails to start goes first, or the others would wait for it.
         let first = plan::restart::first(plan);
         let mut all: Vec<&Member> = status.members.iter().rev().filter(|member| member.facts.is_some()).collect();
         all.sort_by_key(|member| Some(member.myid) != first);
@@ -114,7 +115,7 @@ fn leaving(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
     pods
 }
 
-/// Beside what else is written of the pod; the order of writes is that of the steps.
+/// Adds diff lines to the pod's existing write, if any, so that writes stay in step order.
 fn tell(plan: &mut Plan, pod: &str, lines: Vec<DiffLine>) {
     let object = format!("Pod {}/{pod}", plan.ensemble.namespace);
     match plan.writes.iter_mut().find(|write| write.object == object) {

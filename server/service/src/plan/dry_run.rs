@@ -1,4 +1,4 @@
-//! What Kubernetes says to the first write of a plan as a dry run: permission, admission and ownership show before anything is confirmed.
+//! Dry-runs a plan's first write, so that permission, admission and field ownership errors appear before confirmation.
 
 use menagerie_core::error::Result;
 use menagerie_kubernetes::{ImagePlace, RestartOrder, StopOrder, StopPlace, WriteError};
@@ -14,7 +14,7 @@ use menagerie_model::{
 use crate::Services;
 
 impl Services {
-    /// Asks the API server whether it would accept the first write. Later writes of a plan are of the same kind and differ by a name or a number.
+    /// Checks that the API server would accept the first write. Later writes are of the same kind, and differ only by a name or number.
     pub(super) async fn dry_run(&self, plan: &mut Plan) -> Result<()> {
         let cluster = self.cluster(&plan.ensemble.cluster)?;
         let name = &plan.ensemble;
@@ -80,7 +80,7 @@ impl Services {
                 None => return Ok(()),
             },
             Some(First::Trigger(trigger)) => {
-                // A name that no operation has: nothing of that name is there.
+                // No operation has this ID, so no object is named after it.
                 let order = RestartOrder { id: "plan".into(), at: plan.planned_at };
                 match cluster.trigger_at(&name.namespace, &trigger, &order).await {
                     Ok(Some(seen)) => cluster.set_trigger(&name.namespace, &trigger, &order, &seen, true).await,
@@ -123,8 +123,8 @@ fn fields(intent: &Intent) -> &[PodChange] {
     }
 }
 
-/// What an answer to a dry run means for a plan. A conflict is not held against it: the object moved on since it was read, and whoever
-/// confirms will confirm a plan on the newer one.
+/// Turns the result of a dry run into a guard. A conflict passes: the object has changed since it was read, and confirming plans again on
+/// the newer version.
 pub(crate) fn judged(answer: Result<(), WriteError>) -> Guard {
     match answer {
         Ok(()) | Err(WriteError::Conflict { .. }) => Guard::passes(GuardFact::DryRun { refused: None }),

@@ -1,4 +1,5 @@
-//! A program hears from Postgres that its operation has ended, and plans the next one at once. Memory follows Postgres by up to a second.
+//! Bridges the delay of up to a second between Postgres and the cache of open operations. An API client may see its operation end and plan
+//! the next one within that time.
 
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use crate::{OpenOperations, Services};
 const PATIENCE: Duration = Duration::from_secs(5);
 
 impl Services {
-    /// Waits until an operation that has ended no longer holds its ensemble in memory.
+    /// Waits until a finished operation has left the cache, so that it no longer blocks its ensemble.
     pub(super) async fn forget_ended(&self, name: &EnsembleName) {
         let Some(id) = self.running_on(name) else { return };
         let newest = self.store.operations_of(name, 1).await.unwrap_or_default();

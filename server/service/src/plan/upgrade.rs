@@ -1,4 +1,4 @@
-//! Which versions an ensemble can be changed to: those that the configuration offers for whoever runs it. An image never comes from a request.
+//! The versions that an ensemble can move to: those configured for its driver. An image never comes from a request.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
@@ -14,7 +14,7 @@ use menagerie_model::{
 use crate::Services;
 
 impl Services {
-    /// The page that asks for a version: what is offered, and what each would mean.
+    /// Loads the upgrade page, with the offered versions and the implications of each.
     pub fn get_upgrade(&self, cx: &OpContext, name: &EnsembleName) -> Result<UpgradePage> {
         cx.authorize(Verb::View, name)?;
         let (status, observed) = self.known(name)?;
@@ -28,7 +28,7 @@ impl Services {
         })
     }
 
-    /// What a version comes to for an ensemble.
+    /// Resolves a version to the image for this ensemble.
     pub(super) fn target(&self, status: &EnsembleStatus, version: &str) -> Target {
         let version = version.trim();
         let image = self.offered(status).find(|offer| offer.version == version).map(|offer| offer.image.clone());

@@ -1,4 +1,4 @@
-//! A person's bookmarks in an ensemble. They outlive their znodes: an ephemeral one comes back.
+//! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may come back.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, znode::ZnodePath};
@@ -20,7 +20,7 @@ impl Services {
         }?)
     }
 
-    /// Those that may still be read.
+    /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.
     pub(super) async fn bookmarks(&self, cx: &OpContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
         let (all, rights) = (timeout(PATIENCE, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?, cx.rights());
         Some(all.into_iter().filter(|path| rights.may_at(Verb::ZnodeRead, name, path)).collect())

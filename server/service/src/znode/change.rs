@@ -1,5 +1,5 @@
-//! Changing znodes: what is asked for becomes writes, each with the version that it expects; what brings back the state before is read first, and both are
-//! recorded before the first write.
+//! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is read first, and stored with the audit
+//! record before the first write.
 
 mod diff;
 mod editor;
@@ -38,29 +38,28 @@ use self::inverse::Inverse;
 use super::{Trouble, counters};
 use crate::{Services, operation::checked};
 
-/// Znodes that are changed at once.
+/// The maximum number of znodes in one change.
 const MOST: usize = MAX_ZNODES as usize;
 
-/// A change as a person or a program confirms it.
+/// The confirmation of a change by a user or API client.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Confirmed<'a> {
-    /// Why.
     pub reason: &'a str,
-    /// The znode's name, where somebody else keeps it.
+    /// The znode's name as the user typed it. Required to clear a znode, or to change one that a session or operator owns.
     pub typed: &'a str,
     pub seen: Seen,
-    /// Whether the change is refused if no undo can be kept.
+    /// Whether the change is refused if no undo can be stored.
     pub needs_undo: bool,
     /// Whether an ACL that may lock Menagerie out is refused.
     pub refuses_lockout: bool,
 }
 
-/// A change that was made.
+/// The result of a completed change.
 #[derive(Clone, Debug)]
 pub struct Changed {
-    /// Its number in the audit, by which it can be undone.
+    /// The audit record's number, which identifies the change for an undo.
     pub number: i64,
-    /// The znode that it led to.
+    /// The resulting znode.
     pub path: ZnodePath,
     /// The znode to show next: this one, or its parent if it is gone.
     pub shown: ZnodePath,
@@ -71,7 +70,7 @@ pub struct Changed {
 }
 
 impl Services {
-    /// Changes znodes.
+    /// Authorises, checks and applies a change.
     pub async fn change_znode(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -94,7 +93,7 @@ impl Services {
         if let Some(by) = prepared.kept_by.filter(|_| !is_named) {
             return Err(blocked(change.path(), ZnodeObstacle::Kept { by }));
         }
-        // An export of the copy would show the digests that one of the source hides.
+        // An export of the copy would reveal digests that an export of the source hides.
         if let ZnodeChange::Copy { path, .. } = change
             && !cx.rights().may_at(Verb::ZnodeWrite, name, path)
             && prepared.writes.iter().filter_map(Write::acl).flatten().any(|entry| entry.scheme == "digest")
@@ -121,7 +120,7 @@ impl Services {
         self.write(cx, name, session, prepared.writes, about).await
     }
 
-    /// Whether an ACL may leave the session without READ or ADMIN.
+    /// Returns whether an ACL may leave the session without READ or ADMIN.
     pub(super) fn locks_out(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
         let are_acls_skipped = self.present.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
         !are_acls_skipped && session.identity.is_locked_out(acl)
@@ -131,7 +130,7 @@ impl Services {
         self.session(cx, name, path).await.map_err(|error| Trouble::from(error).into_error(name, path))
     }
 
-    /// Records writes with what undoes them, makes them, and records how that ended.
+    /// Stores the audit record and the undo, applies the writes, and records the outcome.
     pub(super) async fn write(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -203,24 +202,24 @@ impl Services {
     }
 }
 
-/// What is recorded of writes before they are made.
+/// The description of a change, recorded before its writes are applied.
 pub struct Recorded<'a> {
     pub action: AuditAction,
     pub reason: &'a str,
-    /// The znode that they lead to.
+    /// The resulting znode.
     pub path: ZnodePath,
-    /// What they are about, without anybody's data.
+    /// Details for the audit log. Never includes znode data.
     pub about: Value,
-    /// The change that they undo.
+    /// The number of the change that this one undoes.
     pub undoes: Option<i64>,
-    /// Counters to advance afterwards, beside those of the writes.
+    /// Counters to advance afterwards, in addition to those of the writes.
     pub counters: Vec<Counter>,
     pub needs_undo: bool,
-    /// The counts of a batch of children, if the writes are its deletes. Those pass over znodes that have changed.
+    /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that have changed.
     pub clears: Option<Cleared>,
 }
 
-/// Returns the znode itself, or if the writes deleted it, where they moved it or else its parent.
+/// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else its parent.
 fn shown_after(writes: &[Write], path: &ZnodePath) -> ZnodePath {
     if !writes.iter().any(|write| matches!(write, Write::Delete { .. }) && write.path() == path) {
         return path.clone();
@@ -229,12 +228,12 @@ fn shown_after(writes: &[Write], path: &ZnodePath) -> ZnodePath {
     moved.or_else(|| path.parent()).unwrap_or_else(ZnodePath::root)
 }
 
-/// Whether ZooKeeper puts a number behind the name.
+/// Returns whether ZooKeeper appends a sequence number to the name.
 fn is_numbered(writes: &[Write]) -> bool {
     matches!(writes, [Write::Create { mode: ZnodeMode::Sequential, .. }])
 }
 
-/// What is typed about a znode, or sent, cannot be so.
+/// Builds the error for an invalid field of a znode change.
 pub fn invalid((field, fault): (Field, FieldFault)) -> Error {
     Error::new(AppError::Invalid { field, fault }, "could not read a change of a znode")
 }

@@ -1,4 +1,4 @@
-//! Two trees beside each other. Both are walked in one order, so that each is read once and neither is kept.
+//! Compares two znode trees. Both are walked in the same order, so each is read once and neither is held in memory.
 
 use std::{cmp::Ordering, sync::Arc, time::Duration};
 
@@ -25,24 +25,24 @@ use tokio::time::Instant;
 use super::{Imported, Record, Trouble, acl_bytes, change::blocked, is_of_clients, is_of_user, mask_digests, parse, parse_cursor};
 use crate::Services;
 
-/// How long a piece takes, and how many differences it has.
+/// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PIECE: Duration = Duration::from_secs(5);
 pub(super) const ROWS: usize = 200;
-/// Ensembles to choose from.
+/// The maximum number of ensembles offered for comparison.
 const OFFERED: usize = 500;
 const MAX_CARRIED_BYTES: usize = 16 << 20;
 
-/// A tree, from where it is compared on.
+/// The position of a comparison in one of its two trees.
 struct Tree {
     session: Session,
     root: ZnodePath,
     walk: Walk,
-    /// What the walk came to, by its path below the tree.
+    /// The next znode of the walk, with its path relative to `root`.
     next: Option<(String, Step)>,
 }
 
 impl Services {
-    /// The next piece of a comparison, without ephemeral znodes. ACLs are not compared.
+    /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
     pub async fn compare_znodes(&self, cx: &OpContext, name: &EnsembleName, query: &CompareQuery) -> Result<ComparePage> {
         let (path, with, other) = sides(name, query)?;
         for (name, path) in [(name, &path), (&with, &other)] {
@@ -64,7 +64,7 @@ impl Services {
             next: None,
             read_at: self.clock.now(),
         };
-        // A tree is the same as itself: nothing has been chosen yet.
+        // Both sides are the same tree: the user hasn't chosen a target yet.
         if *name == with && path == other {
             return Ok(page);
         }
@@ -73,7 +73,6 @@ impl Services {
         piece(here, there, page).await.map_err(|trouble| trouble.into_error(name, &path))
     }
 
-    /// Ensembles to choose from.
     fn readable(&self, cx: &OpContext) -> Vec<String> {
         let rights = cx.rights();
         let names = self.present.names().into_iter().filter(|name| rights.may(Verb::ZnodeRead, name));
@@ -82,7 +81,7 @@ impl Services {
         names
     }
 
-    /// Writes znodes of the tree here into the tree there, whatever they hold there.
+    /// Copies the selected znodes from the source tree to the target tree, overwriting existing data.
     pub async fn carry_znodes(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -94,7 +93,7 @@ impl Services {
         let mut chosen: Vec<&str> = chosen.iter().map(String::as_str).collect();
         chosen.sort_by(|one, other| in_order(one, other));
         chosen.dedup();
-        // An export of the target must not show a hash that one of the source hides.
+        // An export of the target must not reveal a hash that an export of the source hides.
         let [mut hidden_users, hidden_in_target] = [name, &with].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
         hidden_users.retain(|user| !hidden_in_target.contains(user));
         let (mut records, mut bytes) = (Vec::new(), 0);
@@ -131,7 +130,7 @@ impl Tree {
         path.as_str().strip_prefix(self.root.as_str()).unwrap_or_default().trim_start_matches('/').to_owned()
     }
 
-    /// Takes what it came to, and goes on.
+    /// Returns the pending znode and reads ahead to the next one.
     async fn step(&mut self) -> Result<Option<(String, Step)>, Trouble> {
         let taken = self.next.take();
         while let Some(step) = self.walk.next(&self.session).await? {
@@ -143,7 +142,7 @@ impl Tree {
         Ok(taken)
     }
 
-    /// Passes what is below the znode that was just taken.
+    /// Skips the descendants of the znode that `advance` just returned.
     async fn skip(&mut self, below: &str) -> Result<(), Trouble> {
         let within = if below.is_empty() { String::new() } else { format!("{below}/") };
         while self.next.as_ref().is_some_and(|(next, _)| next.starts_with(&within)) {
@@ -153,14 +152,17 @@ impl Tree {
     }
 }
 
-/// Ephemeral znodes always differ, and so do the records of ZooKeeper and its operator, which count only where they are asked for.
+/// Returns whether a znode takes part in a comparison.
+///
+/// Ephemeral znodes always differ. So do the internal znodes of ZooKeeper and its operator, which are compared only if `root` selects them
+/// explicitly.
 pub(super) fn is_compared(root: &ZnodePath, step: &Step) -> bool {
     !matches!(step, Step::Found(found) if found.stat.is_ephemeral()) && (root.depth() > 0 || is_of_clients(step.path()))
 }
 
 async fn piece(mut here: Tree, mut there: Tree, mut page: ComparePage) -> Result<ComparePage, Trouble> {
     let until = Instant::now() + PIECE;
-    // If an ACL has closed a branch since the last piece, the rest of it would look missing on that side.
+    // If an ACL has closed a branch since the previous page, the rest of that branch would look missing on that side.
     let denied = [&here, &there].into_iter().filter_map(|tree| Some(tree.relative(tree.walk.denied_ancestor.as_ref()?)));
     if let Some(highest) = denied.min_by_key(String::len) {
         page.denied += 1;
@@ -187,14 +189,14 @@ async fn piece(mut here: Tree, mut there: Tree, mut page: ComparePage) -> Result
             let bytes = |found: Option<Option<Vec<u8>>>| found.map(|data| data.map_or(0, |bytes| bytes.len() as u64));
             page.rows.push(Difference { below: below.clone(), here: bytes(own), there: bytes(other) });
         }
-        // The trees themselves have no path below them, with which a piece could go on.
+        // The root's relative path is empty, so it can't be the cursor for the next page.
         if !below.is_empty() && (page.rows.len() >= ROWS || Instant::now() >= until) {
             return Ok(ComparePage { next: Some(below), ..page });
         }
     }
 }
 
-/// The order of a walk: a znode before its children, children by name.
+/// Compares paths in walk order: a znode before its children, and siblings by name.
 pub(super) fn in_order(one: &str, other: &str) -> Ordering {
     match (one, other) {
         ("", "") => Ordering::Equal,

@@ -1,4 +1,4 @@
-//! An exported file beside what there is now, and the way to carry a choice of it over.
+//! Compares an exported file with the current znodes, and imports selected znodes from it.
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -20,11 +20,13 @@ use super::{
 use crate::Services;
 
 impl Services {
-    /// The first differences, by their whole paths and with the file as "here", and whether they are all. The tree is that of the file's first znode.
+    /// Returns the first differences between a file and the ensemble, and whether that list is complete.
+    ///
+    /// Paths are absolute, and the file is the source side. The compared tree is rooted at the file's first znode.
     pub async fn compare_file(&self, cx: &OpContext, name: &EnsembleName, records: &[Record]) -> Result<(Vec<Difference>, bool)> {
         records.iter().try_for_each(|record| cx.authorize_at(Verb::ZnodeRead, name, &record.path))?;
         let Some(Record { path: root, .. }) = records.first() else { return Ok((Vec::new(), true)) };
-        // Credentials that are for one part of the file must not open the others.
+        // Credentials for one part of the file must not give access to the other parts.
         let common = root.ancestry().into_iter().rfind(|above| records.iter().all(|record| above.holds(&record.path)));
         let session = self.session_of(cx, name, &common.unwrap_or_else(ZnodePath::root)).await?;
         let (mut rows, is_all) = differences(&session, root, records).await.map_err(|error| Trouble::from(error).into_error(name, root))?;
@@ -34,7 +36,7 @@ impl Services {
         Ok((rows, is_all))
     }
 
-    /// Gives the chosen znodes the data of the file. Their parents are created where they are missing, and else left alone.
+    /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing ones unchanged.
     ///
     /// Returns the parents whose sequence counters weren't carried over.
     pub async fn import_chosen(

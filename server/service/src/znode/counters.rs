@@ -1,4 +1,4 @@
-//! Carries sequence counters over to new znodes. Programs such as ClickHouse, Kafka and BookKeeper break if a number is used twice.
+//! Carries sequence counters over to new znodes. Clients such as ClickHouse, Kafka and BookKeeper break if a number is used twice.
 
 use std::collections::HashMap;
 
@@ -11,12 +11,12 @@ use menagerie_zookeeper::{
 use super::Trouble;
 use crate::Services;
 
-/// The steps that one request may take, over all parents. Each is two operations of the ensemble.
+/// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
 pub const MAX_STEPS: u32 = 200_000;
-/// The size of a transaction of steps.
+/// The size of a transaction that advances a counter.
 const TRANSACTION_BYTES: usize = 100_000;
 
-/// Takes steps from a budget; `false` if it lacks them.
+/// Deducts `steps` from the budget. Returns `false` if the budget is too small.
 fn spend(budget: &mut u32, steps: u32) -> bool {
     let is_affordable = steps <= *budget;
     if is_affordable {
@@ -25,7 +25,7 @@ fn spend(budget: &mut u32, steps: u32) -> bool {
     is_affordable
 }
 
-/// Returns the parents that one request can't advance by their steps.
+/// Returns the parents whose steps don't fit in the budget of one request.
 pub fn unaffordable<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
     let mut budget = MAX_STEPS;
     steps.into_iter().filter(|(_, steps)| !spend(&mut budget, *steps)).map(|(parent, _)| parent.clone()).collect()
@@ -36,7 +36,7 @@ pub fn lost_by_copy(tree: &[Found]) -> Vec<ZnodePath> {
     unaffordable(tree.iter().map(|found| (&found.path, found.stat.sequence().saturating_sub(found.stat.num_children.unsigned_abs()))))
 }
 
-/// Returns the counters that writes give the znodes that they create.
+/// Returns the counters of the znodes that these writes create.
 pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     writes.iter().filter_map(|write| match write {
         Write::Create { path, sequence: Some(next @ 1..), .. } => Some(Counter { parent: path.clone(), next: *next }),
@@ -44,7 +44,7 @@ pub fn of_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     })
 }
 
-/// Returns the steps that each counter will lack once the writes are made.
+/// Returns how many steps each counter will still be behind after the writes.
 pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, Trouble> {
     let mut children: HashMap<ZnodePath, u32> = HashMap::new();
     for parent in writes.iter().filter(|write| matches!(write, Write::Create { .. })).filter_map(|write| write.path().parent()) {
@@ -55,9 +55,9 @@ pub(crate) async fn missing_after(session: &Session, counters: &[Counter], write
 }
 
 impl Services {
-    /// Advances counters as far as the budget of steps goes, and returns the parents that stay behind.
+    /// Advances counters within the step budget, and returns the parents that are still behind.
     ///
-    /// After a lost connection all that weren't verified count as behind: the znodes themselves are written by then.
+    /// A lost connection is not an error, because the znodes are already written. All unverified counters are then reported as behind.
     pub(super) async fn advance_counters(
         &self,
         name: &EnsembleName,

@@ -1,4 +1,4 @@
-//! A tree on its way out, piece by piece and by one walk. A member that restarts meanwhile does not end it.
+//! Exports a tree in batches with a single walk. The export survives a member restart.
 
 use std::time::Duration;
 
@@ -18,11 +18,11 @@ use super::{
 };
 use crate::Services;
 
-/// How often a piece is tried, and the time between two tries.
+/// The number of attempts per batch, and the delay between them.
 const TRIES: u8 = 5;
 const AGAIN: Duration = Duration::from_secs(3);
 
-/// An export, as far as it has come.
+/// An export in progress.
 pub struct Export {
     name: EnsembleName,
     root: ZnodePath,
@@ -32,25 +32,27 @@ pub struct Export {
 }
 
 impl Services {
-    /// Begins an export at a znode, or goes on with one after a path.
+    /// Starts an export at `from`, or resumes one after the path `after`.
     pub async fn export_znodes(&self, cx: &OpContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
         let root = parse(from)?;
         cx.authorize_at(Verb::ZnodeRead, name, &root)?;
         self.status_of(name)?;
         let last = if after.is_empty() { None } else { Some(parse_cursor(after)?) };
-        // A mistyped path must not pass for an empty tree.
+        // A mistyped path must not look like an empty tree.
         self.session_of(cx, name, &root).await?.stat(&root).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
         Ok(Export { root, last, ..Export::of(name.clone()) })
     }
 }
 
 impl Export {
-    /// Of a whole ensemble.
+    /// Starts an export of the entire ensemble.
     pub(crate) fn of(name: EnsembleName) -> Self {
         Self { name, root: ZnodePath::root(), walk: None, last: None, has_ended: false }
     }
 
-    /// The next znodes for somebody who still may read them; nothing behind the end. Digests are told to those who could change them.
+    /// Returns the next znodes, or `None` at the end.
+    ///
+    /// Checks the read permission on every call. Digests are masked unless the user could change them.
     pub async fn next(&mut self, services: &Services, cx: &OpContext) -> Result<Option<Vec<Record>>> {
         cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
         let Some(piece) = self.piece(services, &cx.rights()).await? else { return Ok(None) };
@@ -60,7 +62,7 @@ impl Export {
         }
     }
 
-    /// The next piece of a backup, with whatever any credential opens.
+    /// Returns the next batch of a backup, using all available credentials.
     pub(crate) async fn next_of_backup(&mut self, services: &Services) -> Result<Option<Piece>> {
         self.piece(services, &everywhere(OF_BACKUPS)).await
     }
@@ -78,7 +80,7 @@ impl Export {
         self.read(services, rights).await.map(Some).map_err(|trouble| trouble.into_error(&self.name, &self.root))
     }
 
-    /// What a piece had read before it failed is read again: the walk goes on behind the last znode that was handed out.
+    /// Reads one batch. After a failure the walk resumes after the last znode returned, so a partial batch is read again.
     async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Piece, Trouble> {
         let session = services.session_for(rights, &self.name, &self.root).await?;
         let mut walk = match self.walk.take() {

@@ -1,4 +1,4 @@
-//! The znodes that a page shows, as they are now.
+//! Tracks changes to the znodes that a page shows.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
@@ -14,10 +14,10 @@ use menagerie_zookeeper::{
 use super::{Trouble, first_readable, levels, parse};
 use crate::Services;
 
-/// Rows of a page that are watched, those nearest to the selected znode first.
+/// The maximum number of watched rows per page. Rows nearest to the selected znode come first.
 const WATCHED: usize = 600;
 
-/// A page that is followed.
+/// A subscription to the znodes on one page.
 pub struct Following {
     /// The selected znode.
     pub path: ZnodePath,
@@ -26,7 +26,7 @@ pub struct Following {
 }
 
 impl Services {
-    /// Begins to follow a page.
+    /// Subscribes to the znodes on a page.
     pub fn follow_znode(&self, cx: &OpContext, name: &EnsembleName, query: ZnodeQuery) -> Result<Following> {
         let asked = parse(&query.path)?;
         let path = first_readable(cx, name, &asked).unwrap_or(asked);
@@ -35,7 +35,7 @@ impl Services {
         Ok(Following { path, query, watches: None })
     }
 
-    /// How the selected znode is now, and what has happened to the rows around it.
+    /// Returns the current state of the selected znode and the changes to the rows around it.
     pub async fn znode_now(
         &self,
         cx: &OpContext,

@@ -1,4 +1,4 @@
-//! Importing a tree: what is there already stays as it is, unless it shall be replaced.
+//! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
 use std::sync::Arc;
 
@@ -28,23 +28,22 @@ use super::{
 };
 use crate::{Services, operation::checked};
 
-/// Bytes of a file that a page imports.
+/// The maximum size of a file imported through the web UI.
 pub const FILE: usize = 2_000_000;
-/// Conflicts that are named.
 const NAMED: usize = 20;
-/// The copies of a substitute ACL in one batch of records.
+/// The maximum total size of the copies of a substitute ACL in one batch of records.
 const MAX_SUBSTITUTED_BYTES: usize = 12 << 20;
 
-/// What an import did, or would do.
+/// The result of an import or its dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Imported {
-    /// Its number in the audit; nothing where nothing was written.
+    /// The number of the audit entry, or `None` if nothing was written.
     pub number: Option<i64>,
     pub created: u64,
     pub replaced: u64,
-    /// Those that are so already.
+    /// The number of znodes that already had the same data.
     pub same: u64,
-    /// Those that hold something else and were left alone: how many, and the first.
+    /// The number of znodes that have different data and were left unchanged.
     pub conflicts: u64,
     pub first: Vec<ZnodePath>,
     /// Parents whose sequence counters were not carried over, or would not be.
@@ -52,24 +51,24 @@ pub struct Imported {
 }
 
 impl Services {
-    /// The page that imports a file, for those who may write znodes.
+    /// Returns the import page. Requires permission to write znodes.
     pub fn open_import(&self, cx: &OpContext, name: &EnsembleName) -> Result<ImportPage> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         self.status_of(name)?;
         Ok(ImportPage { ensemble: name.clone(), most: FILE as u64, found: None })
     }
 
-    /// Whether no client has left a znode in an ensemble.
+    /// Returns whether the ensemble has no znodes created by clients.
     pub(crate) async fn is_empty(&self, cx: &OpContext, name: &EnsembleName) -> Result<bool> {
         let root = ZnodePath::root();
         self.status_of(name)?;
         let session = self.session_of(cx, name, &root).await?;
-        // The first part of a long list is enough: only a few names are not those of clients.
+        // The start of a long list is enough, because only a few names are internal.
         let names = session.names(&root, NameRange::default()).await.map_err(|error| Trouble::from(error).into_error(name, &root))?;
         Ok(!names.iter().any(|child| is_of_clients(&root.child(child))))
     }
 
-    /// Creates the znodes that are missing; those that hold something else are replaced only if that is asked.
+    /// Creates missing znodes. Overwrites those with different data only if `replace` is set.
     pub async fn import_znodes(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -148,13 +147,15 @@ impl Services {
         Ok(Imported { number: Some(changed.number), counters_behind: changed.counters_behind, ..imported })
     }
 
-    /// Whether an ACL has a password in place of a digest, and needs that entry. An export may have unneeded ones, left over from a mistake.
+    /// Returns whether an ACL depends on an entry that has a password in place of a digest.
+    ///
+    /// An export may contain such entries without needing them, left over from a mistake.
     fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
         let has_other_admin = acl.iter().any(|entry| entry.admin && !entry.has_invalid_digest());
         acl.iter().any(Acl::has_invalid_digest) && (!has_other_admin || self.locks_out(name, session, acl))
     }
 
-    /// Advances the counters of znodes that earlier imports created. Their children must be there by now, or the counters end up higher.
+    /// Advances the counters of znodes that earlier imports created. Their children must already exist, or the counters end up too high.
     pub async fn import_counters(
         self: &Arc<Self>,
         cx: &OpContext,
@@ -190,7 +191,7 @@ impl Services {
 enum There {
     Missing,
     Same,
-    /// With other data that a client or an operator relies on: that changes only when its name is typed.
+    /// Has different data that a client or an operator relies on. Changing it requires typing its name as confirmation.
     Kept,
     Other {
         version: i32,
@@ -210,18 +211,18 @@ async fn there(session: &Session, records: &[Record]) -> Result<Vec<There>, Read
     session.look_at(&paths, judge).await
 }
 
-/// Parses the entries that replace hidden digests; none if the text is empty.
+/// Parses the ACL entries that replace hidden digests. Empty text gives no entries.
 pub fn substitute_acl(text: &str) -> Result<Vec<Acl>> {
     let wrong = |fault| invalid((Field::Acl, FieldFault::Znode(fault)));
     let acl = parse_acl(text).map_err(wrong)?;
-    // It would stand for the session of the restore.
+    // `auth` would expand to the identity of the restoring session.
     if let Some(entry) = acl.iter().find(|entry| entry.scheme == "auth") {
         return Err(wrong(ZnodeFault::bad_acl_entry(&entry.to_string())));
     }
     if acl.iter().any(Acl::is_masked) { Err(wrong(ZnodeFault::NotADigest)) } else { Ok(acl) }
 }
 
-/// Gives the substitute to the records with hidden digests, and returns how many those are.
+/// Replaces hidden digests with `substitute`, and returns the number of records changed.
 pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
     let mut hidden: Vec<_> = records.iter_mut().filter(|record| !substitute.is_empty() && record.has_hidden_digests()).collect();
     let (bytes, most) = (acl_bytes(substitute) as u64, (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64);

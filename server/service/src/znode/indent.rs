@@ -1,7 +1,7 @@
-//! Indents JSON without reading it into values: keys keep their order and their doubles, numbers every digit. Nothing but white space between
-//! tokens is changed, so what is shown is what is stored.
+//! Indents JSON without parsing it, which preserves key order, duplicate keys and every digit of a number. Only whitespace between tokens
+//! changes, so the page shows what is stored.
 
-/// The text with one member or element a line. The text is JSON, or the beginning of one.
+/// Formats JSON with one member or element per line. The text may be truncated.
 pub fn json(text: &str) -> String {
     let mut out = String::with_capacity(text.len() * 2);
     let mut depth = 0_usize;
@@ -45,7 +45,7 @@ pub fn json(text: &str) -> String {
     out
 }
 
-/// Nested deeper than this, lines are indented no further: a few brackets must not become megabytes of blanks.
+/// The maximum indentation level, so that a few brackets can't expand to megabytes of spaces.
 const DEEPEST: usize = 20;
 
 fn new_line(out: &mut String, depth: usize) {

@@ -1,4 +1,4 @@
-//! The tree opened along a path: one page of children for each znode from the root to the selected one.
+//! The tree expanded along a path: one page of children for each znode from the root to the selected one.
 
 use std::{collections::BTreeSet, ops::Range, sync::Arc};
 
@@ -16,14 +16,16 @@ use menagerie_zookeeper::{
 use crate::Services;
 
 const PAGE: usize = CHILDREN_PAGE as usize;
-/// Children of a znode that are listed at most: the list comes whole, in one answer of about 30 bytes a child.
+/// The maximum number of children to list. ZooKeeper sends the entire list in one response, at about 30 bytes per child.
 const LONGEST_LIST: i32 = 500_000;
-/// The memory for the names of all levels. The selected znode gets its share first, then its parent, and so on.
+/// The memory budget for the names of all levels. The selected znode gets its share first, then its parent, and so on.
 const MAX_NAME_BYTES: usize = MAX_SHOWN_NAME_BYTES + (4 << 20);
-/// The paths of the children that are shown, which are copied into requests and links. A page below the longest path fits.
+/// The budget for the paths of displayed children, which are copied into requests and links. It fits one page below the longest path.
 const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
 
-/// Reads every level. `stats` are those of `ancestry`, just read; `reach` are the paths below which whoever asks may read.
+/// Reads every level.
+///
+/// `stats` are the freshly read stats of `ancestry`. `readable_roots` are the subtrees that the user may read.
 pub(crate) async fn read(
     services: &Services,
     name: &EnsembleName,
@@ -88,7 +90,7 @@ async fn list(
     }
 }
 
-/// A level that one may only pass: of its children only those on the way to what may be read.
+/// Builds a level that the user may only traverse. It lists just the children that lead to a readable subtree.
 fn passage(path: &ZnodePath, reach: &[ZnodePath]) -> ChildrenPage {
     let on_the_way = |own: &ZnodePath| own.ancestry().into_iter().find(|step| step.parent().as_ref() == Some(path));
     let names: BTreeSet<String> = reach.iter().filter_map(on_the_way).map(|step| step.name().to_owned()).collect();
@@ -96,12 +98,12 @@ fn passage(path: &ZnodePath, reach: &[ZnodePath]) -> ChildrenPage {
     ChildrenPage { path: path.clone(), total: children.len() as u32, children, offset: 0 }
 }
 
-/// A level whose children may not be listed; their number is told where the stat is.
+/// Builds a level whose children can't be listed. `total` is their number, if the stat is known.
 fn closed(path: &ZnodePath, total: u32) -> ChildrenPage {
     ChildrenPage { path: path.clone(), children: vec![], total, offset: 0 }
 }
 
-/// The names on a page.
+/// One page of child names.
 #[derive(Debug, PartialEq)]
 struct Shown {
     names: Vec<String>,
@@ -110,7 +112,7 @@ struct Shown {
 }
 
 impl Shown {
-    /// The page that the URL asks for, of those that start with its prefix. Junk asks for the first.
+    /// Returns the requested page of the names that start with the query's prefix. An invalid offset selects the first page.
     fn asked(sorted: &NameList, query: &ZnodeQuery) -> Self {
         let prefix = query.prefix.as_str();
         let matching =
@@ -119,7 +121,7 @@ impl Shown {
         Self::page(sorted, matching, offset.unwrap_or(0))
     }
 
-    /// The page with a child, so that the tree does not break off on its way down.
+    /// Returns the page that contains `child`, so that the path to the selected znode stays visible.
     fn around(sorted: &NameList, child: &str) -> Self {
         let index = sorted.partition_point(|name| name < child).min(sorted.len().saturating_sub(1));
         Self::page(sorted, 0..sorted.len(), index / PAGE * PAGE)

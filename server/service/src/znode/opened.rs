@@ -1,18 +1,19 @@
-//! Data that a program packed before it wrote it, opened. What would grow beyond a limit stays packed, so a few bytes never become gigabytes.
+//! Decompresses znode data that a client compressed. Data that would exceed a limit stays compressed, which stops decompression bombs.
 
 use std::io::Read;
 
 use flate2::read::{GzDecoder, ZlibDecoder};
 use menagerie_model::znode::Packing;
 
-/// Bytes that are unpacked at most.
 const MOST: u64 = 8 << 20;
 
-/// What is inside, and how it was packed. The first bytes tell; what then cannot be unpacked is shown as it is.
+/// Detects the compression format by its magic bytes, and returns it with the decompressed data.
+///
+/// Returns `None` if the data can't be decompressed. It is then shown as it is.
 pub fn opened(bytes: &[u8]) -> Option<(Packing, Vec<u8>)> {
     let packing = match bytes {
         [0x1f, 0x8b, ..] => Packing::Gzip,
-        // The two bytes of a zlib stream are a multiple of 31.
+        // The two-byte header of a zlib stream is a multiple of 31.
         [0x78, second, ..] if (0x7800 + u16::from(*second)) % 31 == 0 => Packing::Zlib,
         [0x28, 0xb5, 0x2f, 0xfd, ..] => Packing::Zstd,
         [0x04, 0x22, 0x4d, 0x18, ..] => Packing::Lz4,

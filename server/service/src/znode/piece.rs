@@ -1,4 +1,4 @@
-//! Znodes as they leave an ensemble, a piece of a walk at a time: those that can come back, without ephemeral ones and what ZooKeeper keeps for itself.
+//! Reads znodes for export, one batch at a time. Skips those that can't be restored: ephemeral znodes and ZooKeeper's own.
 
 use std::borrow::Cow;
 
@@ -13,12 +13,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Trouble, acl_bytes, answers_within, change::is_kept_from, compare::in_order, mask_digests};
 
-/// Znodes and bytes of a piece.
+/// The limits for one batch.
 const MOST: usize = 500;
 const MOST_BYTES: usize = 1 << 20;
 const MAX_ACL_BYTES: usize = 4 << 20;
 
-/// A znode as it is taken along.
+/// An exported znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
     pub path: ZnodePath,
@@ -26,10 +26,10 @@ pub struct Record {
     pub data: Option<Vec<u8>>,
     /// Whether empty data may have been null: older exports, and those of other tools, don't say.
     pub may_be_null: bool,
-    /// Whether it is only there as a parent, so that an existing znode keeps its data.
+    /// Whether the record is included only as a parent, so that an existing znode keeps its data.
     pub keeps_data: bool,
     pub acl: Vec<Acl>,
-    /// The number of its next sequential child; 0 also if that is unknown.
+    /// The number of the next sequential child, or 0 if unknown.
     pub sequence: u32,
 }
 
@@ -41,12 +41,12 @@ impl Record {
         Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0 }
     }
 
-    /// Returns the data, null as empty.
+    /// Returns the data, treating null as empty.
     pub fn bytes(&self) -> &[u8] {
         self.data.as_deref().unwrap_or_default()
     }
 
-    /// Whether its ACL lacks digests, so that it can't be created as it was.
+    /// Returns whether the ACL has masked digests, which means that the znode can't be recreated as it was.
     pub fn has_hidden_digests(&self) -> bool {
         self.acl.iter().any(Acl::is_masked)
     }
@@ -56,14 +56,14 @@ impl Record {
         (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
     }
 
-    /// Whether a znode with this data is as the record says.
+    /// Returns whether `data` matches this record.
     pub fn has_data(&self, data: Option<&[u8]>) -> bool {
         self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
     }
 
-    /// As a line of a file, which says data as text where it is text.
+    /// Serialises the record as a JSON line. Readable data is written as text, other data as base64.
     pub fn line(&self) -> String {
-        // As text a control character takes six bytes, and a megabyte of them would be more than an import accepts.
+        // An escaped control character takes six bytes, so a megabyte of them would be more than an import accepts.
         let text = readable(self.bytes());
         let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
         let line = Line {
@@ -77,7 +77,7 @@ impl Record {
         serde_json::to_string(&line).unwrap_or_default() + "\n"
     }
 
-    /// From a line that was written here; nothing where it is damaged.
+    /// Parses a line written by `to_line`. Returns `None` if it is corrupt.
     pub fn of_line(line: &[u8]) -> Option<Self> {
         let Line { path, text, base64, null, acl, sequence } = serde_json::from_slice(line).ok()?;
         let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
@@ -100,19 +100,19 @@ struct Line<'a> {
     sequence: Option<u32>,
 }
 
-/// A piece of a walk.
+/// A batch of exported znodes.
 #[derive(Debug, Default)]
 pub struct Piece {
     pub records: Vec<Record>,
-    /// What an ACL keeps back.
+    /// The paths to which an ACL denied access.
     pub denied: Vec<ZnodePath>,
-    /// Behind which path to go on; nothing at the end.
+    /// The path to resume after, or `None` at the end.
     pub next: Option<ZnodePath>,
-    /// Whether large ACLs ended it early. The walk is then beyond `next`, and must be resumed there.
+    /// Whether large ACLs ended the batch early. The walk is then past `next`, and must be resumed from there.
     pub is_cut: bool,
 }
 
-/// Reads the next piece, with the digests masked that `is_hidden` selects.
+/// Reads the next batch, masking the digests that `is_hidden` selects.
 pub(super) async fn piece(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Piece, Trouble> {
     let (mut found, mut bytes, mut piece) = (Vec::new(), 0, Piece::default());
     piece.denied.extend(walk.denied_ancestor.take());
@@ -131,7 +131,7 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_hidden: &impl F
             Step::Found(one) => {
                 let path = one.path.clone();
                 bytes += path.as_str().len() + one.bytes().len();
-                // A piece rather ends at a leaf: by then the children of all its parents have been listed.
+                // Prefer to end a batch at a leaf: by then the children of all its ancestors have been listed.
                 let slack = if one.stat.num_children > 0 { 8 } else { 1 };
                 found.push(one);
                 if found.len() >= slack * MOST || bytes >= slack * MOST_BYTES {
@@ -153,9 +153,9 @@ pub(super) async fn piece(session: &Session, walk: &mut Walk, is_hidden: &impl F
     Ok(piece)
 }
 
-/// Nothing where the znode has gone since it was found.
+/// Returns `None` if the znode was deleted after the walk found it.
 async fn record(session: &Session, found: Found, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, Trouble> {
-    // Read after the children were listed, so the counter is above the number of each of them.
+    // This is read after the children were listed, so the counter is higher than every child's number.
     let (acl, stat) = match session.acl_and_stat(&found.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,

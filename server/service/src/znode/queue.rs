@@ -1,5 +1,7 @@
-//! Locks and elections. Clients queue up with ephemeral children whose names end in ZooKeeper's ten digits, and the lowest number is first. The recipes that are
-//! used most are known by those names; of all others nothing is said.
+//! Recognises locks and leader elections.
+//!
+//! Clients queue with ephemeral children whose names end in ZooKeeper's ten-digit sequence number, and the lowest number is first. The
+//! common recipes are recognised by those names, and others are ignored.
 
 use std::collections::BTreeSet;
 
@@ -15,15 +17,15 @@ use menagerie_zookeeper::znodes::{MAX_SHOWN_NAME_BYTES, Told};
 
 use crate::Services;
 
-/// What stands before the digits: Curator's locks (its LeaderSelector has one, too), its LeaderLatch, kazoo's locks and elections, Solr's elections.
+/// The text before the sequence number in: Curator's locks (also used by its LeaderSelector), Curator's LeaderLatch, kazoo's locks and
+/// elections, and Solr's elections.
 const RECIPES: [(&str, QueueKind); 4] =
     [("-lock-", QueueKind::Lock), ("-latch-", QueueKind::Election), ("__lock__", QueueKind::Lock), ("-n_", QueueKind::Election)];
 const DIGITS: usize = 10;
-/// Places that are shown.
 const SHOWN: usize = 10;
 
 impl Services {
-    /// Who holds what a znode is for, and who waits; nothing where it is no lock and no election.
+    /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither.
     pub(super) async fn queue(&self, cx: &OpContext, name: &EnsembleName, page: &ZnodePage) -> Option<Queue> {
         place(&page.levels.last()?.children.first()?.name)?;
         let session = self.session(cx, name, &page.path).await.ok()?;
@@ -33,7 +35,7 @@ impl Services {
         let stats = session.stats(&first).await.ok()?;
         let mut places = Vec::with_capacity(first.len());
         for (path, told) in first.into_iter().zip(stats) {
-            // Who left meanwhile waits no more.
+            // Skip clients that have left since the children were listed.
             let Told::Stat(stat) = told else { continue };
             places.push(QueuePlace { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
@@ -42,7 +44,7 @@ impl Services {
     }
 }
 
-/// Returns the names with the lowest numbers, if all names are places in one queue.
+/// Returns the names with the lowest numbers, if all names belong to one kind of queue.
 fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind, Vec<&'a str>)> {
     let (mut queue_kind, mut first) = (None, BTreeSet::new());
     for name in names {
@@ -87,7 +89,7 @@ mod tests {
             &["orders"],
             &["isr_change_notification_0000000001"],
             &["_c_1-lock-0000000001", "config"],
-            // Readers hold a lock together.
+            // Readers share a lock.
             &["a__lock__0000000001", "b__rlock__0000000002"],
             &["größe-lock-00000000ü"],
         ];

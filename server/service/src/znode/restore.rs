@@ -1,7 +1,7 @@
-//! The ensemble that a backup is restored into, a piece of the file at a time.
+//! Writes a backup into an ensemble, one batch at a time.
 //!
-//! A znode's own ACL may not let Menagerie create its children or read it back. Such a znode is created with one more entry, for a login
-//! that only this restore has, and gets its own ACL last.
+//! A znode's ACL may prevent Menagerie from creating its children or reading it back. Such a znode is created with an extra entry for a
+//! login that only this restore has, and gets its original ACL at the end.
 
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ use super::{
 use crate::Services;
 
 const USER: &str = "menagerie-restore";
-/// The steps by which a restore may advance sequence counters, in all.
+/// The maximum total number of steps by which a restore advances sequence counters.
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_STEPS;
 
 pub struct RestoreTarget<'a> {
@@ -44,7 +44,7 @@ pub struct RestoreTarget<'a> {
     cx: &'a OpContext,
     name: &'a EnsembleName,
     reason: &'a str,
-    /// What the stored credentials are known as.
+    /// The ZooKeeper identity of the stored credentials.
     identity: Arc<Identity>,
     login: Option<Login>,
     steps_left: u32,
@@ -52,7 +52,7 @@ pub struct RestoreTarget<'a> {
 }
 
 impl<'a> RestoreTarget<'a> {
-    /// Connects with the credentials that backups are made with.
+    /// Connects with the credentials used for backups.
     pub async fn open(services: &'a Arc<Services>, cx: &'a OpContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
         let mut target = Self {
             services,
@@ -68,14 +68,14 @@ impl<'a> RestoreTarget<'a> {
         Ok(target)
     }
 
-    /// Whether the record's ACL is too narrow to restore it with. Without counters, any znode may be a parent.
+    /// Returns whether the record's ACL is too restrictive to restore without the extra login. Without counters, any znode may be a parent.
     pub fn needs_login(&self, record: &Record, has_counters: bool) -> bool {
         let is_granted = |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
         let is_parent = record.sequence > 0 || !has_counters;
         !is_granted(|entry| entry.read) || (is_parent && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
     }
 
-    /// Adds the restore's own login. A repeated restore must give the same password, to finish what the first one left.
+    /// Adds the restore's own login. A retried restore must use the same password to finish the first attempt's work.
     pub fn log_in(&mut self, password: SecretString) {
         let id = CredentialId(format!("restore-{}", uuid::Uuid::now_v7()));
         let credential =
@@ -83,7 +83,7 @@ impl<'a> RestoreTarget<'a> {
         self.login = Some((credential, password));
     }
 
-    /// Fails if the record is above the ensemble's `jute.maxbuffer`.
+    /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
     pub async fn check_size(&self, record: Record) -> Result<()> {
         self.services.check_sizes(self.name, &self.session().await?, &[create(record)]).await.map_err(|trouble| self.failed(trouble))
     }
@@ -122,15 +122,15 @@ impl<'a> RestoreTarget<'a> {
         result.map(|()| created)
     }
 
-    /// Whether a znode was created, or a request to create one has an unknown outcome.
+    /// Returns whether a znode was created, or a create request has an unknown outcome.
     pub const fn may_have_written(&self) -> bool {
         self.may_have_written
     }
 
-    /// Advances the counter of a record, if it is behind. Returns whether it is high enough then.
+    /// Advances a record's counter if it is behind. Returns whether it has caught up.
     pub async fn advance_counter(&mut self, record: &Record) -> Result<bool> {
         let Some(counter) = record.counter() else { return Ok(true) };
-        // One parent's share keeps the time between two reports of progress short.
+        // Limit the steps per parent, so that progress is reported often.
         let granted = self.steps_left.min(MAX_STEPS);
         let mut left = granted;
         let behind = self.services.advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
@@ -138,14 +138,14 @@ impl<'a> RestoreTarget<'a> {
         Ok(behind.is_empty())
     }
 
-    /// Returns how many of the znodes have the data of their records.
+    /// Returns how many znodes have the same data as their records.
     pub async fn count_same(&self, records: &[Record]) -> Result<u64> {
         let is_same = |record: &Record, answer| matches!(answer, Answer::Data(data, _) if record.has_data(data.as_deref()));
         let same = self.look_at(&self.session().await?, records, is_same).await?;
         Ok(same.into_iter().filter(|is_same| *is_same).count() as u64)
     }
 
-    /// Gives the znodes that still admit the restore's login their own ACLs.
+    /// Sets the original ACL on the znodes that still admit the restore's login.
     pub async fn set_final_acls(&self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
         records.retain(|record| self.needs_login(record, has_counters));
         let session = self.session().await?;
@@ -177,7 +177,7 @@ impl<'a> RestoreTarget<'a> {
         self.services.write(self.cx, self.name, session, writes, recorded).await.map(drop)
     }
 
-    /// Checks the administrator's role again each time.
+    /// Returns the session, checking the admin permission on every call.
     async fn session(&self) -> Result<Session> {
         self.cx.authorize(Verb::Admin, self.name)?;
         self.services.status_of(self.name)?;
@@ -192,7 +192,7 @@ impl<'a> RestoreTarget<'a> {
     }
 }
 
-/// Whether a write that failed with this error is known to have changed nothing.
+/// Returns whether a write that failed with this error is known to have changed nothing.
 const fn is_refusal(error: &Error) -> bool {
     match error.kind {
         AppError::ZnodeBlocked { obstacle, .. } => !matches!(obstacle, ZnodeObstacle::Partly { .. } | ZnodeObstacle::Unknown),

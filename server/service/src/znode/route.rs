@@ -1,5 +1,6 @@
-//! Through which members an ensemble's znodes are read, and as whom: those that serve, followers first, so that the leader is spared; with the credentials
-//! that are for whoever asks.
+//! Chooses the members and credentials for a ZooKeeper session.
+//!
+//! Sessions connect to serving members, followers first to spare the leader, with the credentials that the user may use.
 
 mod tls;
 
@@ -22,26 +23,26 @@ use crate::Services;
 /// A credential with its password.
 pub(super) type Login = (Credential, SecretString);
 
-/// Roles that have every credential between them.
+/// The roles that together may use every credential.
 pub(super) const OF_BACKUPS: &[Role] = &[Role::Admin, Role::Editor];
 
-/// The rights by which credentials are chosen where nobody asks.
+/// Grants these roles on every scope. Used to choose credentials for background work, which has no user.
 pub(super) fn everywhere(roles: &[Role]) -> Rights {
     Rights::new(roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect())
 }
 
 impl Services {
-    /// The session through which an ensemble's znodes are read and written for somebody, at and below `path`.
+    /// Returns the session through which the user reads and writes znodes at and below `path`.
     pub(super) async fn session(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
         self.session_for(&cx.rights(), name, path).await
     }
 
-    /// The same for whoever has these rights.
+    /// Returns the session for a caller with these permissions.
     pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName, path: &ZnodePath) -> Result<Session, NoSession> {
         self.session_also_as(rights, name, path, None).await
     }
 
-    /// The same, with one more login that isn't stored. Sessions with and without it are never shared.
+    /// Returns a session with an extra login that isn't stored. Sessions with and without that login are never shared.
     pub(super) async fn session_also_as(
         &self,
         rights: &Rights,
@@ -50,11 +51,11 @@ impl Services {
         extra: Option<&Login>,
     ) -> Result<Session, NoSession> {
         let known = self.usable_credentials(name);
-        // Only ensembles that were made here have a super-user whose password is known.
+        // The super-user's password is known only for ensembles that Menagerie created.
         let has_super = self.present.observed(name).is_some_and(|observed| observed.super_secret.is_some());
         let is_meant = |credential: &Credential| credential.is_for(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
         let mut own: Vec<&Sealed> = known.iter().filter(|sealed| is_meant(&sealed.credential)).collect();
-        // A session takes one name by SASL, and begins with one certificate: those that are meant for the fewest ensembles.
+        // A session supports one SASL identity and one client certificate. Use those with the narrowest scope.
         for single in [Scheme::Sasl, Scheme::Tls] {
             let is_such = |sealed: &&Sealed| sealed.credential.scheme == single;
             let narrowest = own.iter().copied().rfind(is_such).map(|sealed| &sealed.credential.id);
@@ -94,9 +95,9 @@ impl Services {
         sessions.get(name, known_as, open).await.map_err(|error| error.by_tls(by_tls.fault()))
     }
 
-    /// Returns the users of the digest credentials that also open ensembles which these rights don't let somebody change.
+    /// Returns the user names of the digest credentials that also cover ensembles which the caller has no permission to change.
     ///
-    /// Their hashes must stay hidden: a znode that is created with `auth::cdrwa` gets them, and a weak password can be guessed from one.
+    /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak password can be guessed from its hash.
     pub(super) fn users_of_wider_credentials(&self, rights: &Rights, name: &EnsembleName) -> Vec<String> {
         let credentials = self.usable_credentials(name).into_iter().map(|sealed| sealed.credential);
         let is_wider = |credential: &Credential| {
@@ -107,7 +108,7 @@ impl Services {
         credentials.filter(is_wider).map(|credential| credential.user).collect()
     }
 
-    /// Those of somebody's credentials that an AdminServer takes.
+    /// Returns the caller's credentials that an AdminServer accepts.
     pub(crate) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
         let known = self.usable_credentials(name);
         let is_meant = |credential: &Credential| {
@@ -117,7 +118,8 @@ impl Services {
         self.logins(name, &own).await
     }
 
-    /// The credentials with their passwords. One without is left out: whoever sees too little finds it by its name in the log.
+    /// Pairs credentials with their passwords. A credential whose password can't be read is skipped, and logged by name to explain the
+    /// missing access.
     async fn logins(&self, name: &EnsembleName, own: &[&Sealed]) -> Vec<(Credential, SecretString)> {
         let mut logins = Vec::with_capacity(own.len());
         for sealed in own {
@@ -141,7 +143,7 @@ impl Services {
         self.clusters.find(&name.cluster)?.read_super_secret(&name.namespace, &secret).await.ok()
     }
 
-    /// The members to try, in order, with whatever leads to them.
+    /// Returns the members to try, in order, with the handles that keep them reachable.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &ByTls::default()).await
     }

@@ -1,5 +1,6 @@
-//! Searching names and data below a znode. A piece ends after a second or with a page of hits and says where the next one goes on, so that nothing runs for
-//! anybody who has gone.
+//! Searches names and data below a znode.
+//!
+//! Each request ends after a second or a full page of hits and returns a cursor, so no search keeps running after the user has left.
 
 use std::time::Duration;
 
@@ -18,19 +19,19 @@ use tokio::time::Instant;
 use super::{Trouble, parse, parse_cursor};
 use crate::Services;
 
-/// How long a piece takes.
 const PIECE: Duration = Duration::from_secs(1);
-/// Hits in a piece.
 const HITS: usize = 100;
-/// Of longer data only the beginning is searched.
+/// The number of bytes searched at the start of each znode's data.
 const SEARCHED: usize = 64 * 1024;
-/// Longer texts are searched by nobody.
+/// The length to which the search text is truncated.
 const LONGEST: usize = 500;
-/// Characters around a hit.
+/// The number of characters shown on each side of a match.
 const AROUND: usize = 40;
 
 impl Services {
-    /// The next piece of a search for a page; the first one with how much there is to read at all: a server looks at every path to count them.
+    /// Returns the next page of results for the web UI.
+    ///
+    /// Only the first page includes the total number of znodes, because ZooKeeper scans every path to count them.
     pub async fn open_search(&self, cx: &OpContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
         let page = self.find_znodes(cx, name, query).await?;
         let all = match self.session(cx, name, &page.path).await {
@@ -40,7 +41,7 @@ impl Services {
         Ok(FindPage { all, ..page })
     }
 
-    /// The next piece of a search; nothing is found without a text.
+    /// Returns the next page of results. An empty search text finds nothing.
     pub async fn find_znodes(&self, cx: &OpContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let path = parse(&query.path)?;
@@ -62,7 +63,7 @@ impl Services {
             };
             let Some(wanted) = wanted(&query.text) else { return Ok(page) };
             let walk = Walk::resume(&session, &path, after.as_ref()).await?;
-            // A piece may end at a denied znode, which it has counted.
+            // The previous page may have ended at a denied znode, which it has already counted.
             page.denied += u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
             piece(&session, walk, &wanted, page).await
         };
@@ -93,7 +94,7 @@ async fn piece(session: &Session, mut walk: Walk, wanted: &Regex, mut page: Find
     Ok(page)
 }
 
-/// What names and data are compared with; nothing where nothing is typed.
+/// Builds a literal, case-insensitive pattern for names and data. Returns `None` if the text is blank.
 pub(crate) fn wanted(text: &str) -> Option<Regex> {
     let text: String = text.trim().chars().take(LONGEST).collect();
     if text.is_empty() { None } else { RegexBuilder::new(&regex::escape(&text)).case_insensitive(true).build().ok() }
@@ -111,7 +112,7 @@ fn hit(found: &Found, wanted: &Regex) -> Option<Hit> {
     })
 }
 
-/// The first place in the data, with what stands around it as far as it is text.
+/// Returns the first match in the data, with the text before and after it.
 fn excerpt(data: &[u8], wanted: &Regex) -> Option<[String; 3]> {
     let data = &data[..data.len().min(SEARCHED)];
     let at = wanted.find(data)?;

@@ -1,12 +1,13 @@
-//! A znode's data for a person: decoded first, where a program's format is known.
+//! Prepares a znode's data for display, decoding it if it has the format of a known application.
 
 use menagerie_model::znode::{DataForm, DataFormat, DataView};
 use menagerie_zookeeper::decoded::decoded;
 
 use super::{opened::opened, view};
 
-/// The data in the form asked for, or decoded where none is; JSON and properties, which people edit, open as they are.
-/// A form that the data does not have is replaced by JSON, text or hex.
+/// Renders the data in the requested form.
+///
+/// The default is the decoded form, except for JSON and properties, which users edit. An unavailable form falls back to JSON, text or hex.
 pub fn of(path: &str, bytes: &[u8], asked: &str) -> DataView {
     let opened = opened(bytes);
     let mut view = view::of(bytes, opened.as_ref(), asked);

@@ -21,7 +21,7 @@ impl Services {
         self.learn_limit(name, session, Write::transaction_bytes(writes)).await
     }
 
-    /// Finds a size that the ensemble takes: this one, or at least half of its limit.
+    /// Finds a request size that the ensemble accepts: `bytes`, or at least half of its limit.
     pub(super) async fn learn_limit(&self, name: &EnsembleName, session: &Session, mut bytes: usize) -> Result<(), Trouble> {
         while !self.accepts(name, session, bytes).await? {
             bytes /= 2;
@@ -31,7 +31,7 @@ impl Services {
 
     async fn accepts(&self, name: &EnsembleName, session: &Session, bytes: usize) -> Result<bool, Trouble> {
         let limit = &session.request_limit;
-        // Most ensembles have the default, and then one try answers for all smaller sizes.
+        // Most ensembles use the default limit, so one probe covers all smaller sizes.
         for tried in [bytes.max(DEFAULT_BYTES), bytes] {
             if limit.accepts(bytes).is_none() && limit.accepts(tried).is_none() {
                 let sessions = Sessions::default();

@@ -10,7 +10,7 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{session::NoSession, znodes::ReadError};
 
-/// Why a page could not be read.
+/// A failure to read or write znodes.
 #[derive(Debug, thiserror::Error)]
 pub enum Trouble {
     #[error(transparent)]

@@ -1,4 +1,4 @@
-//! How much the branches of a tree hold, and how that has changed. A measurement is only compared with one that had the same credentials.
+//! Measures the size of a tree's branches and their growth. Measurements are compared only if they used the same credentials.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
@@ -12,9 +12,9 @@ use tokio::time::timeout;
 use super::{PATIENCE, Trouble, first_readable, parse, route::everywhere};
 use crate::Services;
 
-/// Levels down the largest branch that are measured every day.
+/// The number of levels along the largest branch that are measured daily.
 const DAILY_LEVELS: usize = 3;
-/// Roles that may have different credentials.
+/// The sets of roles that may have different credentials.
 const READERS: [&[Role]; 4] = [&[Role::Viewer], &[Role::Editor], &[Role::Admin], &[Role::Admin, Role::Editor]];
 
 impl Services {
@@ -33,11 +33,11 @@ impl Services {
         Ok(UsagePage { ensemble: name.clone(), now, earlier, can_go_up })
     }
 
-    /// Measures an ensemble's root and the way down its largest branch, as far as nobody has today.
+    /// Measures an ensemble's root and the levels along its largest branch, skipping those already measured today.
     pub async fn measure_daily(&self, name: &EnsembleName) -> Result<()> {
         let mut measured = Err(Trouble::Denied(ZnodePath::root()).into_error(name, &ZnodePath::root()));
         for roles in READERS {
-            // An ensemble may let only some of them in.
+            // The ensemble may accept only some of these credentials.
             measured = measured.or(self.measure_daily_as(roles, name).await);
         }
         measured
@@ -60,13 +60,13 @@ impl Services {
 
     async fn measure(&self, session: &Session, name: &EnsembleName, path: &ZnodePath) -> Result<Usage> {
         let usage = session.usage(path, self.clock.now()).await.map_err(|error| Trouble::from(error).into_error(name, path))?;
-        // What is not kept only leaves tomorrow without a comparison.
+        // If this isn't saved, tomorrow's measurement merely has no comparison.
         drop(timeout(PATIENCE, self.store.keep_usage(name, &tree(session, path), &usage)).await);
         Ok(usage)
     }
 }
 
-/// What a measurement is of.
+/// Returns the key of a measurement: its path and the session's credentials.
 fn tree(session: &Session, path: &ZnodePath) -> String {
     serde_json::json!([path, &session.known_as[..]]).to_string()
 }

@@ -1,4 +1,4 @@
-//! A znode's bytes in a form to read: JSON as it stands but indented, text, or hex. Long data is cut, and the page says where.
+//! Renders a znode's bytes as indented JSON, text or hex. Long data is truncated, and the page says where.
 
 use std::fmt::Write;
 
@@ -7,14 +7,14 @@ use menagerie_zookeeper::decoded::{is_json, readable};
 
 use super::indent;
 
-/// Bytes of text shown.
 const SHOWN_TEXT: usize = 64 * 1024;
-/// Bytes shown as hex: one takes about four characters.
+/// The maximum number of bytes shown as hex. Each takes about four characters.
 const SHOWN_HEX: usize = 8 * 1024;
-/// Bytes in a line of hex.
 const LINE: usize = 16;
 
-/// The data in the form asked for, or in the first that it has: JSON before text before hex. Packed data is opened; its own bytes are a form as well.
+/// Renders the data in the requested form, or else the first that applies: JSON, text, hex.
+///
+/// Compressed data is shown decompressed, with the raw bytes as an extra form.
 pub fn of(bytes: &[u8], opened: Option<&(Packing, Vec<u8>)>, asked: &str) -> DataView {
     let Some((packing, inside)) = opened else { return plain(bytes, asked) };
     let raw = asked == DataForm::Raw.key();
@@ -59,7 +59,7 @@ fn plain(bytes: &[u8], asked: &str) -> DataView {
     }
 }
 
-/// Data that is too long to be read.
+/// Returns a view without content, for data that is too large to read.
 pub fn untold(bytes: u64) -> DataView {
     DataView {
         bytes,
@@ -73,12 +73,12 @@ pub fn untold(bytes: u64) -> DataView {
     }
 }
 
-/// The beginning, ended between two characters.
+/// Truncates text to `MAX_TEXT_BYTES`, at a character boundary.
 fn cut(text: &str) -> &str {
     &text[..text.floor_char_boundary(SHOWN_TEXT)]
 }
 
-/// Offset, bytes and printable characters, sixteen a line.
+/// Formats sixteen bytes per line: offset, hex values and printable characters.
 fn hex(bytes: &[u8]) -> String {
     let mut out = String::with_capacity(bytes.len() * 5);
     for (line, chunk) in bytes.chunks(LINE).enumerate() {

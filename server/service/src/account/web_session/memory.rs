@@ -1,4 +1,5 @@
-//! What this replica remembers of sessions, and whether Postgres answered lately. Bounded; forgetting costs a query, never a sign-out.
+//! This replica's session cache, which also tracks whether Postgres is available. It is bounded: an eviction costs a query, never a
+//! sign-out.
 
 use std::{
     collections::HashSet,
@@ -14,27 +15,24 @@ use menagerie_model::Timestamp;
 use menagerie_store::{Error, Result, SessionRow};
 use moka::future::Cache;
 
-/// A remembered session is asked for again after this.
+/// The age at which a cached session is read again.
 const FRESH_MS: i64 = 30_000;
-/// After a question without an answer, nobody else waits for one for so long.
+/// The time for which Postgres is skipped after it failed to respond.
 const AWAY_MS: i64 = 5_000;
-/// A page must not wait longer for what memory knows as well.
+/// Short, because a page must not wait long for a session that is also cached.
 const PATIENCE: Duration = Duration::from_millis(1_500);
-/// Sessions remembered.
 const CAPACITY: u64 = 10_000;
 
 type Key = [u8; 32];
 
-/// What is remembered of a session.
+/// The result of a cache lookup.
 #[derive(Debug)]
 pub(super) enum Known {
-    /// Nothing.
     Nothing,
-    /// The person left it.
     Left,
-    /// Read lately, or Postgres is away.
+    /// Read recently, or Postgres is unavailable.
     Fresh(SessionRow),
-    /// Good unless Postgres says otherwise.
+    /// Valid unless Postgres says otherwise.
     Stale(SessionRow),
 }
 
@@ -47,10 +45,10 @@ enum Entry {
 #[derive(Clone, Debug)]
 pub(super) struct Memory {
     entries: Cache<Key, Entry>,
-    /// Left, and not yet ended in Postgres.
+    /// Signed-out sessions that are still in Postgres.
     left: Arc<Mutex<HashSet<Key>>>,
     away_until_ms: Arc<AtomicI64>,
-    /// What was read up to then may have been ended since.
+    /// Sessions read up to this time may have been ended since.
     stale_until_ms: Arc<AtomicI64>,
 }
 
@@ -65,7 +63,7 @@ impl Memory {
         match self.entries.get(key).await {
             None => Known::Nothing,
             Some(Entry::Left) => Known::Left,
-            // Another replica may have prolonged it: only Postgres knows.
+            // Another replica may have extended it, so Postgres must decide.
             Some(Entry::Read { row, .. }) if row.expires_at <= now => Known::Nothing,
             Some(Entry::Read { row, at }) if self.is_fresh(at, now) => Known::Fresh((*row).clone()),
             Some(Entry::Read { row, .. }) if self.is_away(now) => Known::Fresh((*row).clone()),
@@ -73,7 +71,7 @@ impl Memory {
         }
     }
 
-    /// What was read until now must be read again.
+    /// Marks everything cached so far as stale.
     pub(super) fn stale(&self, now: Timestamp) {
         self.stale_until_ms.store(now.ms(), Ordering::Relaxed);
     }
@@ -84,7 +82,7 @@ impl Memory {
 
     pub(super) async fn keep(&self, row: SessionRow, now: Timestamp) {
         let entry = Entry::Read { row: Arc::new(row.clone()), at: now };
-        // A person who left while the session was being read has left.
+        // A sign-out during the read takes precedence.
         self.entries.entry(row.key).and_upsert_with(async |old| keep_left(old.map(|e| e.into_value()), entry)).await;
     }
 
@@ -105,7 +103,7 @@ impl Memory {
         self.left.lock().unwrap_or_else(PoisonError::into_inner).iter().copied().collect()
     }
 
-    /// Asks Postgres, unless it did not answer a moment ago.
+    /// Runs the query with a timeout, unless Postgres was unavailable a moment ago.
     pub(super) async fn unless_away<T>(&self, now: Timestamp, question: impl Future<Output = Result<T>>) -> Result<T> {
         if self.is_away(now) {
             return Err(Error::away("read a session"));

@@ -1,4 +1,4 @@
-//! The sessions as tower-sessions wants to have them.
+//! The tower-sessions `SessionStore` implementation.
 
 use async_trait::async_trait;
 use menagerie_core::error::Error;
@@ -24,7 +24,7 @@ impl SessionStore for WebSessions {
         }
     }
 
-    /// The layer saves once more what a handler has saved: nothing is written that stands already.
+    /// Skips the write if the data is unchanged, because the session layer saves again after a handler has saved.
     async fn save(&self, record: &Record) -> SessionResult<()> {
         let (key, data) = (key_of(&record.id), encode(record)?);
         if matches!(self.memory.find(&key, self.clock.now()).await, Known::Fresh(row) if row.data == data) {
@@ -47,7 +47,7 @@ impl SessionStore for WebSessions {
         Ok(Some(Record { id: *id, data, expiry_date: row.expires_at.to_datetime() }))
     }
 
-    /// Ends a session here at once. Without Postgres it is remembered as left, and ended there when Postgres is back.
+    /// Ends a session on this replica immediately. If Postgres is unavailable, the row is deleted once it is back.
     async fn delete(&self, id: &Id) -> SessionResult<()> {
         let key = key_of(id);
         self.memory.leave(key).await;

@@ -21,7 +21,7 @@ use crate::{
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
-/// Parents with counters behind that are named.
+/// The maximum number of parents listed as having a lagging sequence counter.
 const NAMED: usize = 20;
 /// Schemes that every server knows.
 const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
@@ -165,7 +165,7 @@ impl Passes<'_> {
         Ok(records)
     }
 
-    /// Leaves out the records of an operator, which belong to one ensemble alone.
+    /// Returns the next records without an operator's znodes, which are specific to one ensemble.
     async fn next_as_stored(&mut self, file: &mut Records) -> Result<Option<Vec<Record>>> {
         self.report_progress().await?;
         let Some(mut records) = file.next().await.map_err(unreadable)? else { return Ok(None) };
@@ -185,7 +185,7 @@ impl Passes<'_> {
     }
 }
 
-/// What the file asks of its target.
+/// The requirements that a backup file places on its target.
 #[derive(Default)]
 struct Survey {
     znodes: u64,
@@ -196,7 +196,7 @@ struct Survey {
     has_ledgers: bool,
     needs_login: bool,
     needs_login_without_counters: bool,
-    /// Of all data: a password that only readers of the whole backup can compute.
+    /// A hash of all data, used as a password that only readers of the whole backup can compute.
     digest: Sha256,
 }
 

@@ -10,7 +10,7 @@ fn tar(files: &[(&str, &str)]) -> Vec<u8> {
         let mut header = tar::Header::new_gnu();
         header.set_mode(0o644);
         header.set_size(text.len() as u64);
-        // Set as bytes: the library refuses to write paths that lead out.
+        // Set the raw bytes, because the `tar` crate refuses to write escaping paths.
         header.as_old_mut().name[..path.len()].copy_from_slice(path.as_bytes());
         header.set_cksum();
         tar.append(&header, text.as_bytes()).unwrap();

@@ -1,4 +1,4 @@
-//! What a package says of itself. Its name and version become names and labels of Kubernetes, so both have a strict form.
+//! Validates a package's `metadata.yaml`. Its name and version become Kubernetes names and labels, so both have a strict format.
 
 use menagerie_model::package::{PackageFault, PackageWrong};
 use serde_json::Value;
@@ -7,9 +7,9 @@ use super::document;
 use crate::package::archive::Files;
 
 const FILE: &str = "metadata.yaml";
-/// What this panel publishes.
+/// The only component that Menagerie publishes.
 const COMPONENT: &str = "ZooKeeper";
-/// A label holds 63 characters; the Secret's name needs some of them, too.
+/// A label holds 63 characters, and the rest of the Secret's name needs some of them.
 const VERSION: usize = 40;
 
 pub struct Metadata {
@@ -18,7 +18,7 @@ pub struct Metadata {
     pub app_versions: Vec<String>,
 }
 
-/// The metadata; everything that is wrong with it is a fault.
+/// Parses the metadata, and appends every problem to `errors`.
 pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Option<Metadata> {
     let value = match document(FILE, files.get(FILE)?) {
         Ok((_, value)) => value,
@@ -49,7 +49,7 @@ pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Option<Metadata> {
     Some(Metadata { component: component?, version: version?, app_versions })
 }
 
-/// Numbers with dots, and after a dash more of them or plain words, all in small letters: it becomes part of a Secret's name.
+/// Accepts dotted numbers, optionally followed by a dash and more numbers or lowercase words. The version becomes part of a Secret's name.
 fn is_version(text: &str) -> bool {
     let (numbers, rest) = text.split_once('-').map_or((text, None), |(numbers, rest)| (numbers, Some(rest)));
     let number = |part: &str| !part.is_empty() && part.len() <= 9 && part.chars().all(|c| c.is_ascii_digit());
@@ -64,7 +64,7 @@ fn is_word(text: &str) -> bool {
     (1..=30).contains(&text.len()) && text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
 }
 
-/// Versions of ZooKeeper, each quoted: YAML reads `3.10` as a number.
+/// Returns the ZooKeeper versions. Each must be quoted, because YAML reads `3.10` as a number.
 fn app_versions(value: &Value) -> Option<Vec<String>> {
     let versions = value["app"]["version"].as_array().filter(|versions| !versions.is_empty())?;
     versions.iter().map(|version| version.as_str().filter(|text| is_version(text)).map(str::to_owned)).collect()

@@ -1,4 +1,4 @@
-//! The objects of a package: read one by one, then compared with one another.
+//! Parses a package's objects one by one, then checks them against each other.
 
 mod compare;
 
@@ -14,17 +14,17 @@ const OPERATOR: &str = "MiddlewareOperatorBaseline";
 const ACTION: &str = "MiddlewareActionBaseline";
 const CONFIGURATION: &str = "MiddlewareConfiguration";
 const DEFINITION: &str = "CustomResourceDefinition";
-/// Which kinds belong into which folder.
+/// The kinds allowed in each folder.
 const FOLDERS: [(&str, &[&str]); 4] = [
     ("baselines", &[BASELINE, OPERATOR]),
     ("actions", &[ACTION]),
     ("configurations", &[CONFIGURATION]),
     ("crds", &[CONFIGURATION, DEFINITION]),
 ];
-/// A name of Kubernetes.
+/// Kubernetes' limit for object names.
 const NAME: usize = 253;
 
-/// An object, and where it stands.
+/// An object with the file that contains it.
 pub struct Object {
     pub file: String,
     pub kind: String,
@@ -33,17 +33,16 @@ pub struct Object {
 }
 
 impl Object {
-    /// Kind and name.
+    /// Returns the kind and name.
     pub fn title(&self) -> String {
         format!("{} {}", self.kind, self.name)
     }
 
-    /// Whether it is a definition as it stands.
     pub fn is_definition(&self) -> bool {
         self.kind == DEFINITION
     }
 
-    /// The definition that it is or makes, by name.
+    /// Returns the name of the CRD that this object is, or that its template creates.
     pub fn definition(&self) -> Option<String> {
         let made = || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
         let value = if self.is_definition() { self.value.clone() } else { made()? };
@@ -55,7 +54,7 @@ impl Object {
     }
 }
 
-/// Every object that can be read; the others are faults.
+/// Returns the objects that parse, and appends every problem to `errors`.
 pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Vec<Object> {
     let mut objects = Vec::new();
     for (path, bytes) in files {
@@ -68,7 +67,7 @@ pub fn read(files: &Files, faults: &mut Vec<PackageFault>) -> Vec<Object> {
                 }
                 Err(fault) => faults.push(fault),
             },
-            // The platform looks for objects in every file, by this text alone.
+            // OpenSaola searches every file for objects, by the text `kind: …` alone.
             None => faults.extend(stray(bytes).map(|found| PackageFault {
                 file: path.clone(),
                 wrong: PackageWrong::Kind { found: found.into(), wanted: String::new() },
@@ -107,7 +106,7 @@ fn stray(bytes: &[u8]) -> Option<&'static str> {
     [BASELINE, OPERATOR, ACTION, CONFIGURATION].into_iter().find(|kind| text.contains(&plain(kind)))
 }
 
-/// The first template, anywhere in an object, that cannot be read.
+/// Returns the first template syntax error anywhere in a value.
 fn broken(value: &Value) -> Option<TemplateFault> {
     match value {
         Value::String(text) => template::fault(text),

@@ -2,7 +2,7 @@ use std::{fs, path::Path};
 
 use super::*;
 
-/// The example package of the local nodes.
+/// Loads the example package that the local test clusters use.
 fn example() -> Files {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../end2end/stand-in/package");
     let mut files = Files::from([("metadata.yaml".into(), fs::read(folder.join("metadata.yaml")).unwrap())]);
@@ -19,7 +19,7 @@ fn checked(files: &Files) -> Checked {
     check(&archive::packed("root", files).unwrap())
 }
 
-/// The example with one text in place of another.
+/// Returns the errors of the example package after one text replacement.
 fn changed(file: &str, from: &str, to: &str) -> Vec<PackageFault> {
     let mut files = example();
     let text = String::from_utf8(files[file].clone()).unwrap();

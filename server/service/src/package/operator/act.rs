@@ -1,5 +1,7 @@
-//! Carrying out what was confirmed. An upgrade is two writes with the platform's answer between them; its fields are kept on the object meanwhile, so that
-//! whoever comes next can write them back if this ends in between.
+//! Executes confirmed operator changes.
+//!
+//! An upgrade takes two writes, with OpenSaola's response between them. Meanwhile the operator's overrides are saved on the object, so that
+//! a later request can restore them if this one is interrupted.
 
 use std::sync::Arc;
 
@@ -17,17 +19,17 @@ use crate::{
     package::{Settled, settle},
 };
 
-/// The platform writes its status between a look and a write.
+/// Writes can conflict, because OpenSaola updates the status between a read and a write.
 const TRIES: usize = 5;
 
-/// Makes one, and waits for its pods.
+/// Creates an operator and waits for its pods.
 pub(crate) async fn create(cluster: &Cluster, spec: &OperatorSpec) -> Result<Settled> {
     let enabled = enabled(cluster)?;
     cluster.create_operator(spec, &enabled).await.map_err(|error| taken(cluster, spec, error))?;
     settle::operator_is_ready(cluster, &spec.namespace, &spec.name, &enabled.name).await
 }
 
-/// Changes one that is there.
+/// Changes an existing operator.
 pub(crate) async fn change(cluster: &Arc<Cluster>, plan: &OperatorPlan, seen: &SeenOperator) -> Result<Settled> {
     let (namespace, name) = (plan.namespace.as_str(), plan.name.as_str());
     match plan.deed {
@@ -47,15 +49,14 @@ async fn upgrade(cluster: &Cluster, plan: &OperatorPlan, seen: &SeenOperator) ->
     asked.map_err(|error| refused(cluster, name, error))?;
     match settle::operator_is_updated(cluster, namespace, name, &enabled).await {
         Ok(Settled::Done) => {}
-        // Until it is taken back the platform would ignore every other change.
+        // OpenSaola ignores every other change until the failed update is cancelled.
         Err(said) => return end_update(cluster, namespace, name, &plan.from).await.and(Err(said)),
         waiting => return waiting,
     }
     end_update(cluster, namespace, name, &enabled.name).await
 }
 
-/// Takes back what still hangs, and writes its own fields as they were before the platform took them away. Where somebody has written others since,
-/// theirs are not written over.
+/// Cancels any pending update, and restores the overrides that OpenSaola removed. Fails if different overrides have been written since.
 async fn end_update(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<Settled> {
     for _ in 0..TRIES {
         let seen = cluster.find_operator(namespace, name).await.map_err(|error| refused(cluster, name, error))?;
@@ -83,7 +84,7 @@ fn enabled(cluster: &Cluster) -> Result<Enabled> {
     cluster.enabled_package().map(|(name, version)| Enabled { name, version }).ok_or_else(none)
 }
 
-/// The one conflict of a create is another object of that name.
+/// Maps the error of a create request, where a conflict can only mean that the name is taken.
 fn taken(cluster: &Cluster, spec: &OperatorSpec, error: WriteError) -> Error {
     match error {
         WriteError::Conflict { .. } => invalid(Field::Name, FieldFault::Taken { by: full(&spec.namespace, &spec.name) }).because(error),

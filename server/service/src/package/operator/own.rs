@@ -1,13 +1,14 @@
-//! The fields that an operator has over its baseline, one line each, as people read them. Values of variables are not shown: people hide things there.
+//! Lists the fields in which an operator overrides its baseline, one per line. Environment variables are masked, because they may hold
+//! secrets.
 
 use menagerie_model::package::operator::OwnField;
 use serde_json::Value;
 
-/// The one variable that says whose ensembles it runs.
+/// The only unmasked variable. It says which namespaces the operator manages.
 const SHOWN: &str = "WATCH_NAMESPACE";
 const HIDDEN: &str = "…";
 
-/// Every value below `spec.deployment`, with the way to it; an item of a list goes by its name, or by its place.
+/// Returns every value under `spec.deployment` with its path. List items are identified by name, or else by index.
 pub fn fields(deployment: &Value) -> Vec<OwnField> {
     let mut found = Vec::new();
     walk(deployment, "", true, &mut found);

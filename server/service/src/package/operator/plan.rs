@@ -1,4 +1,4 @@
-//! The plan of a change of an operator, from the object as it is now and from what is known around it.
+//! Plans an operator change from the current object and the cluster's state.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::{Cluster, SeenOperator};
@@ -11,7 +11,7 @@ use menagerie_model::{
 use super::{AskedOperator, Confirmed, full, missing, own, refused};
 use crate::operation::invalid;
 
-/// The form's wish, or its first fault.
+/// Parses the form. Fails with its first error.
 pub fn wished(cluster: &Cluster, form: &OperatorForm) -> Result<OperatorSpec> {
     check(form, &cluster.offer().namespaces).map_err(|faults| {
         let first = faults.into_iter().next().map(|CreateFault { field, fault }| invalid(field, fault));
@@ -30,12 +30,12 @@ pub(crate) async fn change(cluster: &Cluster, asked: AskedOperator<'_>) -> Resul
     let row = cluster.packages().operators.into_iter().find(|row| row.namespace == namespace && row.name == name).ok_or_else(none)?;
     let seen = cluster.find_operator(namespace, name).await.map_err(|error| refused(cluster, name, error))?.ok_or_else(none)?;
     let facts = cluster.operator_facts(&row.baseline).await.map_err(|error| refused(cluster, name, error))?;
-    // What an earlier upgrade took away counts as its own until it is back.
+    // Overrides that an earlier upgrade removed still count until they are restored.
     let own = seen.kept.as_ref().or(seen.deployment.as_ref()).map(own::fields).unwrap_or_default();
     Ok((OperatorPlan::change(&facts, &row, deed, own, seen.resource_version.clone()), seen))
 }
 
-/// Whether the plan can be carried out, and is the one that was confirmed.
+/// Checks that the plan is unblocked and matches the confirmation.
 pub fn holds(plan: &OperatorPlan, confirmed: Confirmed<'_>) -> Result<()> {
     let what = || format!("could not {} operator `{}/{}`", plan.deed.key(), plan.namespace, plan.name);
     if let Some(obstacle) = plan.obstacle.clone() {

@@ -1,4 +1,4 @@
-//! Waiting for the platform's answer about an operator.
+//! Waits for OpenSaola to apply an operator change.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::Cluster;
@@ -9,7 +9,7 @@ use menagerie_model::{
 
 use super::{Settled, until};
 
-/// Waits until the pods of an operator of that package are ready as it is declared now, which its own state says too early.
+/// Waits until the operator uses this package and its pods are ready with the current spec. Its own status reports readiness too early.
 pub(crate) async fn operator_is_ready(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<Settled> {
     until(|| async move {
         let Some(row) = operator(cluster, namespace, name) else { return Ok(false) };
@@ -21,7 +21,7 @@ pub(crate) async fn operator_is_ready(cluster: &Cluster, namespace: &str, name: 
     .await
 }
 
-/// Waits until an operator is of that package. What the platform cannot carry out is an error with its words.
+/// Waits until the operator uses this package. Fails with OpenSaola's message if the update fails.
 pub(crate) async fn operator_is_updated(cluster: &Cluster, namespace: &str, name: &str, package: &Enabled) -> Result<Settled> {
     until(|| async move {
         let Some(named) = cluster.package_of_operator(namespace, name) else { return Ok(false) };
@@ -34,7 +34,7 @@ pub(crate) async fn operator_is_updated(cluster: &Cluster, namespace: &str, name
     .await
 }
 
-/// Waits until nothing is left of the operator.
+/// Waits until the operator is gone.
 pub(crate) async fn operator_is_gone(cluster: &Cluster, namespace: &str, name: &str) -> Result<Settled> {
     until(|| async move { Ok(operator(cluster, namespace, name).is_none()) }).await
 }

@@ -1,4 +1,4 @@
-//! What two people made of one text.
+//! Diffs and merges concurrent edits of a znode's text.
 
 use diffy::{Line, create_patch, merge};
 use menagerie_model::{plan::DiffLine, znode::change::Conflict};
@@ -6,17 +6,18 @@ use menagerie_zookeeper::decoded::is_json;
 
 use super::super::indent;
 
-/// Longer texts are not compared: a browser shows nobody ten thousand lines.
+/// Longer texts are not compared, because the diff would be too long to read in a browser.
 const LONGEST: usize = 64 * 1024;
 
-/// Somebody wrote `now` while a person made `own` of what they had read, as far as that is still known.
+/// Describes the conflict between the `current` text and the user's `edited` one. `base` is the text that the user started from, if still
+/// known.
 pub fn conflict(version: i32, was: Option<&str>, now: &str, own: &str) -> Conflict {
     let was = was.filter(|was| was.len() <= LONGEST);
     let merged = was.and_then(|was| merge(was, own, now).ok()).filter(|merged| merged != own && merged != now);
     Conflict { version, theirs: was.map_or_else(Vec::new, |was| lines(was, now)), own: lines(now, own), merged }
 }
 
-/// The lines that differ, with some around them. JSON is compared as it is shown, member by member.
+/// Returns the differing lines with some context. JSON is pretty-printed first, so that it is compared field by field.
 fn lines(old: &str, new: &str) -> Vec<DiffLine> {
     if old.len().max(new.len()) > LONGEST {
         return Vec::new();

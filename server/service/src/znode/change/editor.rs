@@ -22,7 +22,7 @@ pub fn fill(form: &mut ZnodeForm, data: Option<&[u8]>) {
     form.data = text;
 }
 
-/// Returns the data as text if a text area can hold it. Browsers make all line ends the same, so they must be the same already.
+/// Returns the data as text if a text area can hold it. Browsers normalise line endings, so these must already be uniform.
 pub fn as_text(bytes: &[u8]) -> Option<&str> {
     let text = decoded::readable(bytes).filter(|text| text.len() <= MAX_TYPED_BYTES)?;
     let [returns, feeds, pairs] = ["\r", "\n", "\r\n"].map(|end| text.matches(end).count());

@@ -1,4 +1,4 @@
-//! What brings back the state before some writes.
+//! Computes the writes that undo a change.
 
 use std::borrow::Cow;
 
@@ -13,11 +13,11 @@ use menagerie_zookeeper::{
 
 use super::{super::answers_within, Trouble};
 
-/// More writes, or bytes, are not kept.
+/// No undo is stored for a change with more writes than this, or more than `MAX_BYTES`.
 pub const MAX_WRITES: usize = 5_000;
 const MAX_BYTES: usize = 4 << 20;
 
-/// For each write, how it is undone.
+/// The undo step of each write.
 pub struct Inverse(Vec<Step>);
 
 enum Step {
@@ -26,12 +26,12 @@ enum Step {
     DeleteCreated,
     /// Keeping a znode that the write created.
     KeepCreated,
-    /// An ephemeral znode doesn't come back, nor one that a client deleted.
+    /// Nothing to undo: the znode was ephemeral, or a client deleted it.
     Nothing,
 }
 
 impl Inverse {
-    /// Leaves out the write with this index, which wasn't made.
+    /// Omits the write with this index, because it wasn't applied.
     pub fn forget(&mut self, index: usize) {
         if let Some(step) = self.0.get_mut(index) {
             *step = Step::Nothing;
@@ -58,7 +58,7 @@ impl Inverse {
     }
 }
 
-/// Reads what undoes these writes, or says why it can't be kept. Sizes are checked before any data is read.
+/// Reads the state needed to undo these writes, or returns why no undo can be stored. Checks sizes before reading any data.
 pub(crate) async fn of(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, Trouble> {
     if writes.len() > MAX_WRITES {
         return Ok(Err(NoUndo::TooLarge));
@@ -94,7 +94,7 @@ async fn step_unless_gone(session: &Session, write: &Write) -> Result<Step, Read
 async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
     let path = write.path().clone();
     let undo = match write {
-        // The way to a quota stays: others may be kept there by now.
+        // Keep the parents of a quota record, because other quotas may be under them by now.
         Write::Create { .. } if quota::owner(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
         Write::Create { .. } => return Ok(Step::DeleteCreated),
         Write::Set { version, .. } => {
@@ -122,7 +122,7 @@ async fn step(session: &Session, write: &Write) -> Result<Step, ReadError> {
     Ok(Step::Write(undo))
 }
 
-/// Hidden digests count as a refusal.
+/// Reads an ACL, treating hidden digests as a denial.
 async fn whole_acl(session: &Session, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
     let acl = session.acl(path).await?;
     if acl.iter().any(Acl::is_masked) { Err(ReadError::NoAuth) } else { Ok(acl) }

@@ -1,4 +1,4 @@
-//! What was changed from here, and what the roles let somebody change.
+//! Lists the znode changes made through Menagerie, and the actions that a user may take on a znode.
 
 use menagerie_core::{context::OpContext, error::Result};
 use menagerie_model::{
@@ -16,11 +16,10 @@ use super::{
 };
 use crate::Services;
 
-/// Changes on a page.
 const SHOWN: i64 = 10;
 
 impl Services {
-    /// The newest changes at and below a znode, as far as they may be seen.
+    /// Lists the latest changes at and below a znode that are visible to the caller.
     pub async fn list_znode_changes(&self, cx: &OpContext, name: &EnsembleName, path: &str) -> Result<Vec<ZnodeChanged>> {
         let path = parse(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
@@ -32,12 +31,12 @@ impl Services {
         Ok(changes)
     }
 
-    /// The same for a page that is shown without them where the database is away.
+    /// Like [`Self::list_znode_changes`], but returns `None` if Postgres is unavailable, so that the page still loads.
     pub(in crate::znode) async fn changes_of(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Option<Vec<ZnodeChanged>> {
         timeout(PATIENCE, self.list_znode_changes(cx, name, path.as_str())).await.ok()?.ok()
     }
 
-    /// What may be done to a znode.
+    /// Returns the actions that the caller may take on a znode.
     pub(in crate::znode) fn deeds_on(&self, cx: &OpContext, name: &EnsembleName, path: &ZnodePath) -> Vec<ZnodeDeed> {
         let rights = cx.rights();
         let writes = !rights.paths(Verb::ZnodeWrite, name).is_empty();

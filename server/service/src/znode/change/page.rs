@@ -1,4 +1,4 @@
-//! The page that changes a znode: its form, filled with what there is or with what was typed, and what the change would take with it.
+//! The page for changing a znode: its form, filled with the current or submitted values, and a preview of what the change affects.
 
 use futures::future::OptionFuture;
 use menagerie_core::{context::OpContext, error::Result};
@@ -24,11 +24,11 @@ use super::{
 };
 use crate::Services;
 
-/// Paths named of what is below a znode.
+/// The maximum number of subtree paths in the preview.
 const NAMED: usize = 20;
 
 impl Services {
-    /// The page; `refused` is why the form that was sent was not taken.
+    /// Loads the page. `refusal` is the error with which the submitted form was rejected.
     pub async fn plan_znode_change(
         &self,
         cx: &OpContext,
@@ -56,7 +56,7 @@ impl Services {
         let stat = session.stat(path).await?;
         let is_of_tree = stat.num_children > 0 && matches!(deed, ZnodeDeed::Acl | ZnodeDeed::Copy | ZnodeDeed::Move | ZnodeDeed::Delete);
         let tree = match OptionFuture::from(is_of_tree.then(|| prepare::tree(session, path, MOST))).await.transpose() {
-            // The znode's own ACL can be changed, however large or closed the tree below it is.
+            // The znode's own ACL can be changed even if its subtree is too large or unreadable.
             Err(Trouble::Denied(_) | Trouble::Blocked(..)) if deed == ZnodeDeed::Acl => None,
             tree => tree?,
         };
@@ -87,7 +87,7 @@ impl Services {
         Ok(ZnodeChangePage { ensemble, deed, path, stat, form, below, kept_by, no_undo, counters_behind, locks_out, conflict, read_at })
     }
 
-    /// Judges the largest batch. A smaller one may have an undo although this has none.
+    /// Returns why clearing the largest batch would have no undo. A smaller batch may still have one.
     async fn no_undo_of_clear(&self, session: &Session, path: &ZnodePath, stat: &Stat) -> Result<Option<NoUndo>, Trouble> {
         if stat.num_children.unsigned_abs() as usize > inverse::MAX_WRITES {
             return Ok(Some(NoUndo::TooLarge));
@@ -99,7 +99,7 @@ impl Services {
         }
     }
 
-    /// An ACL that can't be used counts as harmless: it is refused for that.
+    /// Returns whether the submitted ACL may lock Menagerie out. An invalid ACL gives `false`, because it is rejected anyway.
     async fn typed_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
         let Some(typed) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
         let current = session.acl(path).await.unwrap_or_default();
@@ -131,7 +131,7 @@ fn below(found: &[Found]) -> Below {
     }
 }
 
-/// What there is, as a person would type it.
+/// Fills the form with the znode's current values.
 async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat, form: &mut ZnodeForm) -> Result<(), Trouble> {
     form.path = path.to_string();
     form.version = stat.version.to_string();
@@ -169,7 +169,7 @@ async fn fill(session: &Session, deed: ZnodeDeed, path: &ZnodePath, stat: &Stat,
     Ok(())
 }
 
-/// What somebody else made of it. The next form that is sent has seen their version.
+/// Compares the form with a concurrent write. Rebases the form on the new version, so that the next submission can succeed.
 async fn conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm) -> Result<Option<Conflict>, Trouble> {
     let (now, stat) = session.data_and_stat(path).await?;
     form.version = stat.version.to_string();

@@ -1,4 +1,4 @@
-//! A change as writes, from what there is now.
+//! Translates a change into writes, based on the current state of the znodes.
 
 mod acl;
 pub mod clear;
@@ -30,18 +30,18 @@ use self::{
 };
 use super::{MOST, Trouble};
 
-/// A change that can be recorded and made.
+/// A change that is ready to be recorded and applied.
 pub struct Prepared {
     pub writes: Vec<Write>,
-    /// The znode that it is about afterwards.
+    /// The resulting znode.
     pub leads_to: ZnodePath,
     pub about: Value,
-    /// Who else keeps what is changed.
+    /// The session or operator that owns the affected znodes, if any.
     pub kept_by: Option<Keeper>,
     pub cleared: Option<Cleared>,
 }
 
-/// The writes of a change.
+/// Checks a change against the current znodes, and returns its writes.
 pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) -> Result<Prepared, Trouble> {
     let path = change.path();
     if is_reserved(change) {
@@ -149,7 +149,7 @@ pub(crate) async fn writes(session: &Session, change: &ZnodeChange, seen: Seen) 
     Ok(Prepared { writes, leads_to, about, kept_by, cleared })
 }
 
-/// What has changed already is told before anything is recorded. Who comes between is noticed by the write itself.
+/// Reports a version conflict before anything is recorded. The write's own version check catches a later one.
 fn as_read(path: &ZnodePath, read: i32, version: i32) -> Result<(), Trouble> {
     if read == version { Ok(()) } else { Err(Trouble::blocked(path, ZnodeObstacle::Changed { version })) }
 }

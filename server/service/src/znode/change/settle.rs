@@ -1,4 +1,4 @@
-//! Making writes, and what became of them where a server refused or the answer was lost.
+//! Applies writes, and determines their outcome when ZooKeeper refuses them or the response is lost.
 
 use menagerie_core::{
     context::OpContext,
@@ -19,7 +19,7 @@ use super::blocked;
 use crate::Services;
 
 impl Services {
-    /// Makes the writes, and adds to `created` for each znode that was created.
+    /// Applies the writes, and appends each created znode to `created`.
     pub(super) async fn make(
         &self,
         cx: &OpContext,
@@ -35,7 +35,7 @@ impl Services {
         };
         self.browsing.sessions.forget(name);
         let unanswered = &writes[error.done..error.done + error.sent];
-        // Of writes that were sent together the last one tells about all.
+        // The writes were sent together, so the last one shows the outcome of all.
         let made = match (self.session_of(cx, name, &error.path).await, unanswered.last()) {
             (_, None) => Some(true),
             (Ok(session), Some(last)) => session.has_made(last).await,
@@ -48,7 +48,7 @@ impl Services {
         after_all(name, writes.len(), made, error)
     }
 
-    /// Makes deletes, except those of znodes that have changed, which are added to `missed`.
+    /// Applies deletes. Skips znodes that have changed, and appends them to `missed`.
     pub(super) async fn make_deletes(
         &self,
         name: &EnsembleName,
@@ -67,7 +67,7 @@ impl Services {
         }
     }
 
-    /// Looks up the `czxid` of created znodes whose server didn't tell it. One that has been written since keeps none.
+    /// Looks up the `czxid` of created znodes for which ZooKeeper didn't return one. Skips znodes that have been written since.
     pub(super) async fn identify(&self, cx: &OpContext, name: &EnsembleName, created: &mut [Created]) {
         let unknown: Vec<&mut Created> = created.iter_mut().filter(|created| created.czxid.is_none()).collect();
         if unknown.is_empty() {
@@ -86,7 +86,8 @@ impl Services {
     }
 }
 
-/// How writes ended whose answer was lost, once somebody looked. What is not there may still come, unless its session has ended.
+/// Decides the outcome of writes whose response was lost. A write that is not visible yet may still be applied, unless its session has
+/// expired.
 fn after_all(name: &EnsembleName, all: usize, made: Option<bool>, error: WriteError) -> Result<()> {
     let path = error.path.clone();
     let done = match (made, &error.cause) {
@@ -160,7 +161,7 @@ async fn refused(session: &Session, writes: &[Write], error: WriteError) -> Erro
 mod tests {
     use super::*;
 
-    /// Of ten writes four were made, and four more were sent.
+    /// Returns the error for ten writes, of which four were acknowledged and four more were sent.
     fn ended(made: Option<bool>, cause: Cause) -> AppError {
         let path = ZnodePath::parse("/a").unwrap();
         after_all(&EnsembleName::new("a", "b", "c"), 10, made, WriteError { path, done: 4, sent: 4, cause }).unwrap_err().kind

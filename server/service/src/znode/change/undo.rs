@@ -1,4 +1,4 @@
-//! Undoing a change, as long as its znodes are as it left them.
+//! Undoes a change, provided that its znodes have not changed since.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -25,7 +25,7 @@ use crate::Services;
 const CLOCK_SKEW_MS: i64 = 1_000;
 
 impl Services {
-    /// Brings back what there was before a completed change, or before the completed part of one.
+    /// Restores the state before a completed change, or before the completed part of one.
     pub async fn undo_znode_change(self: &Arc<Self>, cx: &OpContext, name: &EnsembleName, number: i64) -> Result<Changed> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let undo = self
@@ -72,7 +72,7 @@ impl Services {
 
 /// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.
 ///
-/// Undos stored by 8ac5f9c have no `czxid`. They get that of the present znode, if it is older than the end of the change.
+/// Undos stored by release 8ac5f9c have no `czxid`. They take that of the current znode, if it was created before the change ended.
 async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: Timestamp) -> Result<HashMap<ZnodePath, u32>, Trouble> {
     let is_single = writes.len() == 1;
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
@@ -107,7 +107,7 @@ async fn check_unchanged(session: &Session, writes: &mut [Write], completed_at: 
     Ok(counters)
 }
 
-/// In the undo of a move to `moved_to`, lets the znodes take back the numbers that were handed out since.
+/// Raises the sequence counters in the undo of a move to `moved_to`, so that numbers issued since the move are not reused.
 fn raise_counters(writes: &mut [Write], moved_to: &ZnodePath, counters: &HashMap<ZnodePath, u32>) {
     let Some(Write::Create { path: origin, .. }) = writes.first() else { return };
     let origin = origin.clone();

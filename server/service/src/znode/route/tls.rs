@@ -1,5 +1,6 @@
-//! Whether there is a way in by TLS, and by which port: the only one where members take no client without, or the one beside it for whoever has a certificate
-//! to show.
+//! Decides whether a session uses TLS, and on which port.
+//!
+//! TLS is used if the members accept nothing else, or on the secure port if the caller has a client certificate.
 
 use std::sync::Arc;
 
@@ -15,11 +16,11 @@ use secrecy::ExposeSecret;
 
 use crate::Services;
 
-/// How an ensemble is reached by TLS, where it is.
+/// The TLS settings for connecting to an ensemble.
 #[derive(Default)]
 pub(super) struct ByTls {
     way: Option<(u16, Tls)>,
-    /// Whether there is no other.
+    /// Whether the members accept only TLS.
     is_only: bool,
     /// Whether the session sends passwords.
     has_passwords: bool,
@@ -30,13 +31,15 @@ impl ByTls {
         self.way.is_some()
     }
 
-    /// The ways to a member, in order; nothing stands for the one without TLS. Passwords never fall back to it, or whoever can break TLS could read them.
+    /// Returns the transports to try, in order. `None` means plaintext.
+    ///
+    /// A session with passwords never falls back to plaintext, or an attacker who disrupts TLS could read them.
     pub(super) fn ways(&self) -> Vec<Option<(u16, Tls)>> {
         let plain = (!(self.is_only || self.is_used() && self.has_passwords)).then_some(None);
         self.way.clone().map(Some).into_iter().chain(plain).collect()
     }
 
-    /// Why it did not lead in, where it did not.
+    /// Returns why the TLS connection failed, if it did.
     pub(super) fn fault(&self) -> Option<TlsFault> {
         let trouble = self.way.as_ref().and_then(|(_, tls)| tls.trouble());
         trouble.and_then(|error| certificates::fault(&error)).or((self.is_only && self.way.is_none()).then_some(TlsFault::NoCertificates))
@@ -59,14 +62,15 @@ impl Services {
         ByTls { is_only, has_passwords, way: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))) }
     }
 
-    /// Returns the narrowest stored certificates for an ensemble. A poll reads no znode, so it doesn't matter whom they are for.
+    /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes, so it doesn't matter which users they
+    /// are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
         let usable = self.usable_credentials(name);
         let text = self.credentials.password(usable.iter().rfind(|sealed| sealed.credential.scheme == Scheme::Tls)?)?;
         Certificates::read(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 
-    /// Whether a member takes nobody without TLS, as was tried.
+    /// Returns whether a probe found that the member accepts only TLS.
     pub(super) fn is_tls_only(&self, name: &EnsembleName, member: &Member) -> bool {
         member.facts.as_ref().is_some_and(|facts| self.present.is_tls_only(name, &member.pod, &facts.uid))
     }

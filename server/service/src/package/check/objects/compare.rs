@@ -1,4 +1,4 @@
-//! The objects of a package beside one another.
+//! Cross-checks the objects of a package.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use menagerie_model::{
 
 use super::{ACTION, BASELINE, CONFIGURATION, OPERATOR, Object};
 
-/// What objects say of one another: no two of one name, every name that is used is there, and there is what this panel makes ensembles of.
+/// Checks that names are unique, that every reference resolves, and that the baselines from which Menagerie creates ensembles exist.
 pub fn compare(objects: &[Object], faults: &mut Vec<PackageFault>) {
     let mut seen: BTreeMap<(&str, &str), &Object> = BTreeMap::new();
     for object in objects {
@@ -35,7 +35,7 @@ pub fn compare(objects: &[Object], faults: &mut Vec<PackageFault>) {
     }
 }
 
-/// Objects that a baseline names: its operator's, what is done before, what is made beside.
+/// Returns the objects that a baseline refers to: its operator baseline, pre-actions and configurations.
 fn named(object: &Object) -> impl Iterator<Item = (&str, &str)> {
     let spec = &object.value["spec"];
     let is_baseline = [BASELINE, OPERATOR].contains(&object.kind.as_str());
@@ -47,7 +47,7 @@ fn named(object: &Object) -> impl Iterator<Item = (&str, &str)> {
     operator.into_iter().chain(list("preActions", ACTION)).chain(list("configurations", CONFIGURATION))
 }
 
-/// The kind of object that a baseline is made as, where its operator's baseline knows none of that name.
+/// Returns a baseline's `gvkName` if its operator baseline doesn't define it.
 fn unknown_version(object: &Object, seen: &BTreeMap<(&str, &str), &Object>) -> Option<String> {
     let wanted = &object.value["spec"]["operatorBaseline"];
     let operator = seen.get(&(OPERATOR, wanted["name"].as_str().filter(|_| object.kind == BASELINE)?))?;
@@ -56,7 +56,7 @@ fn unknown_version(object: &Object, seen: &BTreeMap<(&str, &str), &Object>) -> O
     (!has).then(|| format!("gvks {name}"))
 }
 
-/// The name that a definition must have, where it has another.
+/// Returns the name that a CRD must have, if its actual name differs.
 fn misnamed(object: &Object) -> Option<String> {
     let spec = &object.value["spec"];
     let wanted = format!("{}.{}", spec["names"]["plural"].as_str()?, spec["group"].as_str()?);

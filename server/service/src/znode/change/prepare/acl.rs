@@ -1,10 +1,10 @@
-//! ACLs whose digests were not shown to whoever changes them.
+//! Handles ACLs whose digests are masked for the user who edits them.
 
 use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeObstacle};
 
 use super::Trouble;
 
-/// An ACL whose digests are told.
+/// Returns the ACL, or fails if it contains a masked digest.
 pub fn whole(path: &ZnodePath, acl: Vec<Acl>) -> Result<Vec<Acl>, Trouble> {
     if acl.iter().any(Acl::is_masked) { Err(Trouble::blocked(path, ZnodeObstacle::HiddenAcl)) } else { Ok(acl) }
 }

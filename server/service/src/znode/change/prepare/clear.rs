@@ -1,4 +1,4 @@
-//! One batch of the children of a parent, which may have too many for a single change.
+//! Prepares the deletion of one batch of a znode's children, which may be too many for a single change.
 
 use menagerie_model::{
     Zxid,

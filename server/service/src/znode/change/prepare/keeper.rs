@@ -1,34 +1,34 @@
-//! Whose a znode is: ZooKeeper's, an operator's, or everybody's.
+//! Determines whether a znode belongs to ZooKeeper, an operator or clients.
 
 use menagerie_model::znode::{
     ZnodePath,
     change::{Keeper, ZnodeChange, ZnodeDeed},
 };
 
-/// What ZooKeeper keeps for itself.
+/// ZooKeeper's internal subtree.
 const RESERVED: &str = "/zookeeper";
-/// Where pravega's operator keeps how many members an ensemble has.
+/// The subtree in which the pravega operator stores an ensemble's size.
 const OF_OPERATORS: &str = "/zookeeper-operator";
 
-/// The operator whose record it is.
+/// Returns the operator as the owner if the path is in its subtree.
 pub fn operators(path: &ZnodePath) -> Option<Keeper> {
     ZnodePath::parse(OF_OPERATORS).is_ok_and(|kept| kept.holds(path)).then_some(Keeper::Operator)
 }
 
-/// Whether the ensemble's own records would be touched, or the root be deleted or limited.
+/// Returns whether the change would touch ZooKeeper's internal znodes, or delete the root or set a quota on it.
 pub fn is_reserved(change: &ZnodeChange) -> bool {
     let goes_to = if let ZnodeChange::Copy { to, .. } | ZnodeChange::Move { to, .. } = change { Some(to) } else { None };
     is_kept_from(change.deed(), change.path()) || goes_to.is_some_and(is_zookeepers)
 }
 
-/// Whether something can never be done to a znode, whatever else is asked.
+/// Returns whether an action is never allowed on this path, whatever its parameters.
 pub fn is_kept_from(deed: ZnodeDeed, path: &ZnodePath) -> bool {
-    // A quota of the root would count ZooKeeper's own records.
+    // A quota on the root would count ZooKeeper's internal znodes.
     let never_at_root = matches!(deed, ZnodeDeed::Delete | ZnodeDeed::Clear | ZnodeDeed::Move | ZnodeDeed::Quota);
     (deed != ZnodeDeed::Copy && is_zookeepers(path)) || (never_at_root && *path == ZnodePath::root())
 }
 
-/// Whether it is neither ZooKeeper's nor an operator's: their records belong to one ensemble alone.
+/// Returns whether a znode belongs to neither ZooKeeper nor an operator, whose znodes are specific to one ensemble.
 pub fn is_of_clients(path: &ZnodePath) -> bool {
     !is_zookeepers(path) && operators(path).is_none()
 }

@@ -1,4 +1,4 @@
-//! A quota as writes of ZooKeeper's own records, as its command-line client makes them.
+//! Sets a quota by writing ZooKeeper's quota znodes, as its command-line client does.
 
 use menagerie_model::znode::{
     Acl, ZnodePath,
@@ -11,10 +11,10 @@ use menagerie_zookeeper::{
 
 use super::{Trouble, as_read, tree::tree};
 
-/// Quotas below a znode among which one is looked for.
+/// The limit on quota znodes walked in search of a nested quota.
 const MOST: usize = 10_000;
 
-/// The writes that give a znode these limits, or take its quota away where there are none.
+/// Returns the writes that set these limits, or that remove the quota if `limits` is empty.
 pub(crate) async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLimits, version: Option<i32>) -> Result<Vec<Write>, Trouble> {
     let [at, used] = quota::records(path);
     let now = session.stats(&[at.clone(), used.clone()]).await?;
@@ -43,13 +43,13 @@ pub(crate) async fn writes(session: &Session, path: &ZnodePath, limits: &QuotaLi
     let mut creates: Vec<Write> = missing.map(|(path, _)| create(path, Vec::new())).collect();
     creates.push(create(at, data));
     if counted < 0 {
-        // Once this is there the servers count for themselves.
+        // Once this znode exists, the servers maintain the counts.
         creates.push(create(used, b"count=0,bytes=0".to_vec()));
     }
     Ok(creates)
 }
 
-/// Another quota above or below: the servers count by one alone.
+/// Finds a quota on an ancestor or descendant. ZooKeeper applies only one quota along a path.
 async fn on_the_way(session: &Session, path: &ZnodePath) -> Result<Option<ZnodePath>, Trouble> {
     if let Some(quota) = session.quota(&path.ancestry()).await? {
         return Ok(Some(quota.path));

@@ -1,4 +1,4 @@
-//! A znode with everything below it, and the same somewhere else.
+//! Reads a subtree, and prepares the writes that copy it.
 
 use menagerie_model::znode::{
     Acl, ZnodePath,
@@ -12,20 +12,20 @@ use menagerie_zookeeper::{
 use super::{Trouble, acl::whole};
 use crate::znode::{acl_bytes, answers_within};
 
-/// Copies stay in memory while they are made.
+/// A copy is held in memory while it is written, hence these limits.
 const MOST_COPIED: usize = 10_000;
 const MOST_BYTES: usize = 32 << 20;
 const MAX_ACL_BYTES: usize = 8 << 20;
 
-/// Paths of a tree that are held at once.
+/// The limit on the paths of a subtree held in memory.
 pub const MAX_PATH_BYTES: usize = 16 << 20;
 
-/// Everything at and below a znode, parents first, without data.
+/// Reads a znode and its descendants, parents first, without data.
 pub(crate) async fn tree(session: &Session, path: &ZnodePath, most: usize) -> Result<Vec<Found>, Trouble> {
     read(session, path, most, false, |found| found.path.as_str().len()).await
 }
 
-/// The same with data, for a copy. If `is_move`, the paths of the deletes count towards the limit as well.
+/// Reads a subtree with its data. If `is_move`, the paths of the deletes also count towards the size limit.
 pub(crate) async fn copied(session: &Session, from: &ZnodePath, to: &ZnodePath, is_move: bool) -> Result<Vec<Found>, Trouble> {
     if from.holds(to) {
         return Err(Trouble::blocked(to, ZnodeObstacle::Within));
@@ -66,7 +66,7 @@ async fn read(
     if found.is_empty() { Err(ReadError::NoNode.into()) } else { Ok(found) }
 }
 
-/// The same znodes below another one, with their ACLs. Ephemeral ones belong to a session, which a copy has not.
+/// Returns the writes that recreate the znodes under `to`, with their ACLs. Skips ephemeral znodes, because a copy has no owning session.
 ///
 /// The data is moved out of `found`.
 pub(crate) async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath, found: &mut [Found]) -> Result<Vec<Write>, Trouble> {
@@ -83,7 +83,7 @@ pub(crate) async fn creates(session: &Session, from: &ZnodePath, to: &ZnodePath,
     Ok(found.iter_mut().filter(|found| !is_ephemeral(found)).zip(acls).filter_map(create).collect())
 }
 
-/// Read after the children were listed, so the counter is above the number of each of them.
+/// Reads a znode's ACL and sequence counter. Call this after listing its children, so that the counter exceeds all their numbers.
 async fn acl_and_sequence(session: &Session, path: &ZnodePath) -> Result<(Vec<Acl>, u32), Trouble> {
     let (acl, stat) = session.acl_and_stat(path).await?;
     Ok((whole(path, acl)?, stat.sequence()))
