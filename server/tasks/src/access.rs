@@ -1,4 +1,4 @@
-//! Keeps the book of who may do what as Postgres has it, and writes down who was seen and what was refused to whom.
+//! Keeps the access cache in sync with Postgres, and records last-seen times and denied requests.
 
 use std::{sync::Arc, time::Duration};
 
@@ -14,12 +14,12 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, error};
 
-/// Another replica's change acts here within this time and what reading the book takes.
+/// A change on another replica takes effect here within this interval, plus the time to reload the cache.
 const INTERVAL: Duration = Duration::from_millis(500);
-/// Who was seen is written so often.
+/// How often last-seen times are written.
 const WRITE: Duration = Duration::from_secs(10);
 
-/// Follows the book until told to stop. Without Postgres the book stays as it was.
+/// Refreshes the access cache until cancelled. While Postgres is unavailable, the cache stays unchanged.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut written = Instant::now();
     loop {
@@ -39,7 +39,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     }
 }
 
-/// Writes refusals into the audit until told to stop.
+/// Writes denied requests to the audit log until cancelled.
 pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
     loop {
         let denial = tokio::select! {

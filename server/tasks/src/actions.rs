@@ -1,5 +1,6 @@
-//! Keeps what OpenSaola was asked to do to ensembles, because it collects that ten minutes after its end. A full pass over memory each time: what an
-//! absent Postgres missed is written when it is back, as long as the platform still has it.
+//! Saves OpenSaola's actions on ensembles, because OpenSaola garbage-collects them ten minutes after they end.
+//!
+//! Every pass covers all actions in memory, so those missed during a Postgres outage are saved afterwards if OpenSaola still has them.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -10,14 +11,14 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often memory is compared with what was written.
+/// How often the actions in memory are compared with the saved ones.
 const INTERVAL: Duration = Duration::from_secs(5);
-/// After so many passes Postgres is read again although nothing was written here: another replica may have.
+/// The number of passes after which Postgres is read again without a local write, since another replica may have written.
 const READ_EVERY: u32 = 12;
-/// How many of a cluster are shown.
+/// The maximum number of actions listed per cluster.
 const SHOWN: u32 = 200;
 
-/// Writes and reads until told to stop.
+/// Synchronises the actions until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut written: Vec<Written> = services.clusters.iter().map(|_| Written::default()).collect();
     loop {
@@ -33,7 +34,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     }
 }
 
-/// What Postgres has of a cluster, as far as this panel wrote it.
+/// The actions of one cluster that this replica has saved.
 #[derive(Default)]
 struct Written {
     rows: HashMap<String, ActionRow>,

@@ -1,5 +1,6 @@
-//! Evaluates the rules of alerts and tells the receivers, on the one replica that holds the lease. Neither waits for Postgres: what it misses is written
-//! when it is back, and its being away is an alert itself.
+//! Evaluates alert rules and notifies receivers, on the one replica that holds the lease.
+//!
+//! Neither waits for Postgres. Missed writes are made when it is back, and its outage is itself an alert.
 
 mod look;
 mod tell;
@@ -27,22 +28,23 @@ use uuid::Uuid;
 const LOOK: Duration = Duration::from_secs(2);
 const WRITE: Duration = Duration::from_secs(2);
 const AGE: Duration = Duration::from_secs(3_600);
-/// For the last writes when it stops.
+/// The time allowed for the final writes.
 const FAREWELL: Duration = Duration::from_secs(3);
-/// Entries of the timeline that wait for Postgres; beyond these the oldest are dropped.
+/// The maximum number of timeline entries buffered for Postgres. Beyond it, the oldest are dropped.
 const MOST_WAITING: usize = 10_000;
 
-/// What the loops share.
+/// The state shared by the alert loops.
 #[derive(Default)]
 struct Desk {
     tracker: Tracker,
-    /// Whether Postgres last said that another replica has the lease. One that has never reached it acts: twice is better than never.
+    /// Whether another replica held the lease at the last check. A replica that has never reached Postgres is active, because a duplicate
+    /// alert is better than none.
     stands_by: bool,
-    /// The last try of each message, until it is stored.
+    /// The latest delivery attempt of each message, until it is stored.
     deliveries: HashMap<String, Delivery>,
 }
 
-/// Works until told to stop.
+/// Runs the alert loops until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let (holder, desk, began) = (Uuid::now_v7(), Mutex::new(Desk::default()), Instant::now());
     if !services.config.alerts.enabled {
@@ -81,10 +83,10 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     drop(timeout(FAREWELL, async { (store(&services, &desk).await, services.store.release_history(holder).await) }).await);
 }
 
-/// Writes what is new, renews the lease, and reads what people and other replicas did.
+/// Writes pending changes, renews the lease, and reads the changes made by users and other replicas.
 async fn exchange(services: &Services, holder: Uuid, desk: &Mutex<Desk>) -> Result<()> {
     store(services, desk).await?;
-    // No cluster has a slash in its name. Replicas that know other clusters have another lease.
+    // Cluster names can't contain a slash. Replicas with a different set of clusters use a different lease.
     let mut clusters: Vec<&str> = services.clusters.iter().map(|cluster| cluster.name()).collect();
     clusters.sort_unstable();
     let stands_by = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();

@@ -1,4 +1,4 @@
-//! Backs up every ensemble when it is time: a few at once, but one per namespace, so that no team holds up the others.
+//! Runs scheduled backups. Several run at once, but only one per namespace, so that no team delays the others.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -9,9 +9,10 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often it is looked what is due.
+/// How often to check for due backups.
 const INTERVAL: Duration = Duration::from_secs(5);
-/// Ensembles that an operator is still making have other objects, and other names, from one moment to the next.
+/// How long a backup must have been due before it starts. While an operator is still creating an ensemble, its objects and its name can
+/// change.
 const SETTLED: Duration = Duration::from_secs(30);
 
 /// Replicas of an earlier release may still add backups during an upgrade.
@@ -19,7 +20,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 
 const PARALLEL_BACKUPS: usize = 3;
 
-/// Makes them until told to stop. Without an archive there are none.
+/// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
         stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), make(&services)) }).await;
@@ -55,7 +56,7 @@ async fn make(services: &Services) {
             _ = ticks.tick() => {
                 let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
                 due = services.due_backups().into_iter().map(since).collect();
-                // Whoever waits keeps their place, so that one that keeps failing can't take the turns of others.
+                // Waiting ensembles keep their place in the queue, so that one that keeps failing can't starve the others.
                 for (name, since) in &due {
                     if since.elapsed() >= SETTLED && !waiting.contains(name) && !running.contains(name) {
                         waiting.push(name.clone());

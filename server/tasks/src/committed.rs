@@ -1,5 +1,6 @@
-//! Reads the committed configuration of every ensemble: once when it is known, again when something says that it changed, and before an operation
-//! relies on it. Each reading is a session, so they are spread out, a few at once, and never asked for on a whim.
+//! Reads each ensemble's committed configuration: on discovery, when it seems to have changed, and before an operation relies on it.
+//!
+//! Each read opens a ZooKeeper session, so reads are spread out, limited in concurrency, and made only when needed.
 
 use std::{
     collections::HashMap,
@@ -16,15 +17,15 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often it is looked whether something is to be read, and how much of it is read then: a thousand ensembles take two minutes at a start.
+/// How often a batch of due configurations is read. At startup, a thousand ensembles take two minutes.
 const INTERVAL: Duration = Duration::from_secs(1);
 const EACH_TIME: usize = 8;
-/// Sessions at once.
+/// The maximum number of concurrent ZooKeeper sessions.
 const AT_ONCE: usize = 4;
-/// Where nobody answered it is tried again after so long.
+/// The delay before retrying an ensemble in which no member responded.
 const AGAIN: Duration = Duration::from_secs(60);
 
-/// What says that a configuration may have changed: another object, another epoch, another number of voters or other voters.
+/// The values whose change suggests that the configuration has changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Sign {
     uid: String,
@@ -33,13 +34,13 @@ struct Sign {
     voters: Vec<MyId>,
 }
 
-/// The sign under which an ensemble was read, or when that failed.
+/// The ensemble's fingerprint at its last read, or the time at which that read failed.
 enum Read {
     Under(Sign),
     Failed(Instant),
 }
 
-/// Reads until told to stop.
+/// Reads due configurations until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut known: HashMap<EnsembleName, Read> = HashMap::new();
     loop {
@@ -52,7 +53,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
             known.retain(|name, _| statuses.iter().any(|status| status.name == *name));
         }
         let mut due: Vec<_> = statuses.iter().filter(|status| is_due(status, known.get(&status.name))).collect();
-        // Where no leader is seen although somebody serves, the others belong to it and run elsewhere: nobody can judge it before.
+        // Ensembles without a visible leader go first. If a member serves anyway, the others run elsewhere, and there can be no verdict
+        // without the configuration.
         due.sort_by_key(|status| status.leader.is_some());
         let due: Vec<EnsembleName> = due.into_iter().take(EACH_TIME).map(|status| status.name.clone()).collect();
         let reading = stream::iter(due).map(|name| {
@@ -63,14 +65,16 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
             }
         });
         for (name, read) in reading.buffer_unordered(AT_ONCE).collect::<Vec<_>>().await {
-            // The sign of afterwards: what was read may itself have told who votes.
+            // Take the fingerprint after the read, which may itself have changed the known voters.
             let sign = services.present.board.find(&name).map(|row| sign(&row.status));
             known.insert(name, sign.filter(|_| read).map_or_else(|| Read::Failed(Instant::now()), Read::Under));
         }
     }
 }
 
-/// Reads it now and keeps it; false where nobody answered. A server without one is an answer, too: then heads are counted.
+/// Reads and saves the ensemble's configuration. Returns `false` if no member responded.
+///
+/// A server that has no committed configuration counts as a response. The quorum is then a simple count of members.
 pub(super) async fn read(services: &Services, name: &EnsembleName) -> bool {
     let hosts = services.hosts_of(name).await;
     let told = committed(&hosts).await;
@@ -85,7 +89,7 @@ pub(super) async fn read(services: &Services, name: &EnsembleName) -> bool {
     told.is_some()
 }
 
-/// For the next panel, which may start while nobody can be asked. Without Postgres it will have to ask.
+/// Saves the configuration for a replica that starts while no member is reachable. If saving fails, that replica has to query the members.
 async fn keep(services: &Services, part: &EnsembleName, config: &Committed) {
     let name = services.present.whole_of(part);
     let Some(observed) = services.present.observed(&name) else { return };
@@ -94,7 +98,7 @@ async fn keep(services: &Services, part: &EnsembleName, config: &Committed) {
     }
 }
 
-/// Takes over what an earlier panel kept.
+/// Loads the configurations saved before this process started.
 pub(crate) async fn recall(services: &Services) {
     match services.store.configurations().await {
         Ok(remembered) => services.present.remember(remembered, services.clock.now()),
@@ -102,7 +106,7 @@ pub(crate) async fn recall(services: &Services) {
     }
 }
 
-/// Only a member that serves lets clients in.
+/// Returns whether the configuration should be read now. Only serving members accept clients.
 fn is_due(status: &EnsembleStatus, read: Option<&Read>) -> bool {
     let serves = status.members.iter().any(|member| member.state.serves());
     serves

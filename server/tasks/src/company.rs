@@ -1,4 +1,4 @@
-//! Asks the company's sign-in again about those who came in by it.
+//! Revalidates OpenID Connect sessions with the identity provider.
 
 use std::{sync::Arc, time::Duration};
 
@@ -7,10 +7,10 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often it is looked whose time has come.
+/// How often to check for sessions that are due for renewal.
 const INTERVAL: Duration = Duration::from_secs(5);
 
-/// Renews until told to stop. Without a provider there is nothing to do.
+/// Renews sessions until cancelled. Does nothing if no provider is configured.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while services.accounts.company().is_some() {
         tokio::select! {

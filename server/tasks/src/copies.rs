@@ -1,5 +1,7 @@
-//! Looks whether ensembles that this panel made leave the AdminServer's `snapshot` and `restore` open, as those of earlier releases do: their `zoo.cfg` is in a
-//! ConfigMap, which nobody watches. It is read once, and where they are open again and again, until somebody has closed them.
+//! Checks whether ensembles created by Menagerie leave the AdminServer's `snapshot` and `restore` commands open, as those created by
+//! earlier releases do.
+//!
+//! Their `zoo.cfg` is in a ConfigMap, which isn't watched. It is read once, and then periodically for as long as the commands are open.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -16,16 +18,16 @@ use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-/// How often it is looked whether something is to be read, and how much of it is read then.
+/// How often a batch of due ConfigMaps is read.
 const INTERVAL: Duration = Duration::from_secs(5);
 const EACH_TIME: usize = 8;
-/// What was open, or could not be read, is read again after so long.
+/// How often a ConfigMap is read again if it was unreadable or left the commands open.
 const AGAIN: Duration = Duration::from_secs(60);
 const NEEDS: [Permission; 1] = [Permission::of("get", "", "configmaps")];
 
-/// Looks until told to stop.
+/// Checks ensembles until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    // By uid; without a moment it is not read again.
+    // The time of the last check, by UID. `None` means that no further check is needed.
     let mut read: HashMap<String, Option<Instant>> = HashMap::new();
     loop {
         tokio::select! {
@@ -44,13 +46,13 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     }
 }
 
-/// The ConfigMap of an ensemble that this panel made, where its members serve and have these commands.
+/// Returns the ensemble's ConfigMap, if Menagerie created the ensemble, it has a leader, and its version has these commands.
 fn kept(status: &EnsembleStatus) -> Option<SettingsObject> {
     let matters = status.leader.is_some() && status.version.as_deref().is_some_and(release::has_copies);
     SettingsObject::of(status, &status.name.name).filter(|object| matters && object.home == SettingsHome::ConfigMap)
 }
 
-/// Whether they are open; `None` where that cannot be read.
+/// Records and returns whether the commands are open. Returns `None` if the ConfigMap can't be read.
 async fn look(services: &Services, status: &EnsembleStatus, object: &SettingsObject) -> Option<bool> {
     let name = &status.name;
     let cluster = services.clusters.find(&name.cluster).filter(|cluster| cluster.gives(&NEEDS, &name.namespace))?;

@@ -1,4 +1,5 @@
-//! Asks a pod `srvr` where the objects leave a doubt whether it runs ZooKeeper: one word to one pod of each maker, until it has answered once.
+//! Identifies workloads whose Kubernetes objects don't show whether they run ZooKeeper. Sends `srvr` to one pod of each, until it has
+//! responded once.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -11,13 +12,13 @@ use tracing::debug;
 
 use super::watch;
 
-/// How often it is looked whether there is a doubt.
+/// How often to check for candidates.
 const INTERVAL: Duration = Duration::from_secs(3);
-/// One that says nothing is asked again after so long, and so many times in all: it may have been starting.
+/// The delay before retrying a pod that didn't respond. It may have been starting.
 const AGAIN: Duration = Duration::from_secs(60);
 const TRIES: u8 = 3;
 
-/// Asks until told to stop.
+/// Probes candidates until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut tried: HashMap<String, (u8, Instant)> = HashMap::new();
     loop {
@@ -46,12 +47,12 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     }
 }
 
-/// Whether it answers as a ZooKeeper server; `None` where it says nothing.
+/// Returns whether the pod responds like a ZooKeeper server, or `None` if it doesn't respond.
 async fn ask(services: &Services, cluster: &Cluster, doubt: &Doubt) -> Option<bool> {
     let limit = Duration::from_millis(services.config.probe.timeout_ms);
     let stream = timeout(limit, cluster.open(&doubt.place)).await.ok()?.ok()?;
     match four_letter::srvr(stream, limit).await {
-        // ClickHouse Keeper answers the same word, and names itself.
+        // ClickHouse Keeper also responds to `srvr`, but identifies itself.
         Ok(_) | Err(AskError::NotWhitelisted) => Some(true),
         Err(AskError::Foreign(_) | AskError::TooLong) => Some(false),
         Err(AskError::Silent(_) | AskError::Ended(_) | AskError::Broken(_)) => None,

@@ -1,5 +1,6 @@
-//! Carries out operations: leases one, does its steps, keeps their evidence, ends it. Never decides what an operation consists of; never
-//! touches anything of which there is no record, or whose lease it does not hold.
+//! The operation engine: leases an operation, runs its steps, records their evidence and finishes it.
+//!
+//! It never decides which steps an operation has. It changes nothing without a stored record, or without holding the lease.
 
 mod alone;
 mod away;
@@ -44,12 +45,12 @@ use tracing::{error, info, warn};
 
 use self::{halt::Halt, run::Run};
 
-/// Operations of other replicas that died are found within this time; our own requests wake the loop at once.
+/// How often to look for operations left by dead replicas. Local requests wake the loop immediately.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Operations that one panel carries out at once. They wait nearly all of their time.
+/// The limit per replica. Operations spend nearly all their time waiting.
 const AT_ONCE: usize = 32;
 
-/// Carries out operations until told to stop; then finishes the present looks and gives the leases back.
+/// Runs operations until cancelled, then lets their current checks finish and releases the leases.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
     let mut running = JoinSet::new();
@@ -71,7 +72,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 
 async fn lease(services: &Services, holder: &str) -> Option<Operation> {
     let lease_for = hold::lease_for(services);
-    // What is not read yet, or not configured here, looks as if its ensembles were gone.
+    // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would appear to be gone.
     let read: Vec<String> =
         services.clusters.iter().filter(|cluster| cluster.state().ready).map(|cluster| cluster.name().to_owned()).collect();
     match services.store.lease_next(holder, services.clock.now(), lease_for, &read).await {
@@ -84,8 +85,9 @@ async fn lease(services: &Services, holder: &str) -> Option<Operation> {
     }
 }
 
-/// One operation from its lease to its end. The heartbeat runs beside it: when the lease is lost, the work is dropped at its next wait,
-/// wherever it stands; the next engine looks before it acts.
+/// Runs a leased operation, concurrently with its heartbeats.
+///
+/// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
 async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
     let (id, name) = (operation.row.id.clone(), operation.row.ensemble.clone());
     info!(operation.id = %id, ensemble.name = %name, "carrying out {} of `{name}`", operation.row.action.key());
@@ -105,7 +107,7 @@ async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operati
 
 fn report(ended: Result<(), tokio::task::JoinError>) {
     if let Err(error) = ended {
-        // Its lease runs out, and an engine takes it up from the recorded steps.
+        // The lease will expire, and an engine will resume from the recorded steps.
         error!(error = %error, "an operation's task ended by itself");
     }
 }

@@ -1,5 +1,7 @@
-//! Notes of every ensemble that this panel made that it has served, as soon as a majority of its voters does so under one leader, whatever became of the
-//! operation that made it: an ensemble that came up late is protected like any other. Written once; nobody is restarted for it.
+//! Marks each ensemble created by Menagerie as formed, as soon as a majority of its voters is serving under one leader.
+//!
+//! This is independent of the operation that created it, so an ensemble that came up late is protected too. The mark is written once and
+//! restarts no member.
 
 use std::{
     collections::HashMap,
@@ -16,9 +18,9 @@ use tracing::{debug, info};
 
 /// How soon after its first leader an ensemble is protected.
 const INTERVAL: Duration = Duration::from_secs(2);
-/// What could not be written is tried again after so long.
+/// The delay before retrying a failed write.
 const AGAIN: Duration = Duration::from_secs(60);
-/// Without these nothing is asked for.
+/// The permissions without which no request is sent.
 const NEEDS: [Permission; 4] = [
     Permission::of("get", "", "configmaps"),
     Permission::of("patch", "", "configmaps"),
@@ -26,7 +28,7 @@ const NEEDS: [Permission; 4] = [
     Permission::of("patch", "apps", "statefulsets"),
 ];
 
-/// Looks until told to stop.
+/// Marks ensembles until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut put_off: HashMap<String, Instant> = HashMap::new();
     loop {
@@ -38,7 +40,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due = |observed: &Arc<ObservedEnsemble>| !put_off.contains_key(&observed.uid) && has_served_unnoted(&services, observed);
         let due: Vec<_> = services.present.all_observed().into_iter().filter(due).collect();
         for observed in due {
-            // Also where it was written: memory follows within a moment, and then it is due no more.
+            // This covers successful writes too, which take a moment to show in memory.
             put_off.insert(observed.uid.clone(), Instant::now());
             note(&services, &observed).await;
         }

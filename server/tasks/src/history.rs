@@ -1,5 +1,5 @@
-//! Records the timeline and the numbers of the clusters whose lease this replica holds. Looking never waits for Postgres: what it misses is written when
-//! it is back.
+//! Records the timeline and metrics of the clusters whose lease this replica holds. Sampling never waits for Postgres; missed writes are
+//! made when it is back.
 
 mod outbox;
 mod recording;
@@ -19,15 +19,16 @@ use uuid::Uuid;
 
 use self::{outbox::Outbox, recording::Recording};
 
-/// A replica that has just started has not polled every member or read any log: what it lacks would pass for changes.
+/// The delay before recording starts. A new replica hasn't polled every member or read any log yet, and the missing data would look like
+/// changes.
 const WARM_UP: Duration = Duration::from_secs(25);
 const LOOK: Duration = Duration::from_secs(2);
 const WRITE: Duration = Duration::from_secs(3);
 const AGE: Duration = Duration::from_secs(300);
-/// For the last writes when it stops.
+/// The time allowed for the final writes.
 const FAREWELL: Duration = Duration::from_secs(3);
 
-/// Records until told to stop.
+/// Records history until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if !services.config.history.enabled || stop.run_until_cancelled(sleep(WARM_UP)).await.is_none() {
         return;
@@ -61,7 +62,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     timeout(FAREWELL, farewell).await.into_iter().for_each(log);
 }
 
-/// Settles which ensembles are recorded here. Without Postgres they stay the same.
+/// Renews the leases and updates the set of ensembles that this replica records. While Postgres is unavailable, the set stays unchanged.
 async fn lease(services: &Services, holder: Uuid, recording: &Mutex<Recording>) -> menagerie_store::Result<()> {
     let mut names = services.present.names();
     names.sort();
@@ -70,14 +71,14 @@ async fn lease(services: &Services, holder: Uuid, recording: &Mutex<Recording>) 
     names.retain(|name| held.contains(&name.cluster));
     let new = recording.lock().await.keep_only(&names);
     if !new.is_empty() {
-        // The clock of the replica before may be ahead.
+        // The previous replica's clock may be ahead.
         let last = services.store.states_before(&new, services.clock.now().plus_ms(HOUR)).await?;
         recording.lock().await.begin(new, last);
     }
     Ok(())
 }
 
-/// That Postgres is away is told elsewhere.
+/// Logs an error. A Postgres outage is reported elsewhere, so it only gets debug level.
 fn log(result: menagerie_store::Result<()>) {
     match result {
         Ok(()) => {}

@@ -1,5 +1,8 @@
-//! Reads the log of members that do not serve, for why: a full volume, somebody else's id, a name that does not resolve. Once a minute each while it lasts, sooner at first, and
-//! those of members that serve only where the log of the one that is out says nothing.
+//! Reads the logs of members that aren't serving to find the cause, such as a full volume, another member's ID or a name that doesn't
+//! resolve.
+//!
+//! Each log is read once a minute during the outage, and more often at first. Logs of serving members are read only if the failed member's
+//! log shows no cause.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -16,22 +19,23 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often it is looked whether a log is to be read, and how many are read then.
+/// How often a batch of due logs is read.
 const INTERVAL: Duration = Duration::from_secs(5);
 const EACH_TIME: usize = 8;
 const AT_ONCE: usize = 4;
-/// Read again after so long.
+/// The interval between reads of the same log.
 const AGAIN: Duration = Duration::from_secs(60);
-/// The same while the cause is unknown and the alert is not sent yet. A log that was read while the server started doesn't have it.
+/// The read interval while the cause is unknown and the alert hasn't been sent yet. A log read during the server's startup doesn't show the
+/// cause.
 const RETRY_UNEXPLAINED: Duration = Duration::from_secs(10);
-/// A member that restarts is back before, in milliseconds.
+/// The downtime after which a member's log is read. A normal restart takes less.
 const OUT_MS: i64 = 15_000;
-/// From then on others are asked about it.
+/// The downtime after which the other members' logs are read too.
 const OUT_LONG_MS: i64 = 60_000;
 
-/// Reads until told to stop.
+/// Reads logs until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    // By the pod's uid.
+    // Keyed by pod UID.
     let mut read: HashMap<String, Instant> = HashMap::new();
     loop {
         tokio::select! {
@@ -59,7 +63,7 @@ fn read_interval(status: &EnsembleStatus, member: &Member, now: Timestamp) -> Du
     if !is_explained && !member.state.serves() && !is_out(member, OUT_LONG_MS, now) { RETRY_UNEXPLAINED } else { AGAIN }
 }
 
-/// Members whose log may say why one does not serve.
+/// Returns the members whose logs may explain why a member isn't serving.
 fn telling(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<Item = &Member> {
     let out: Vec<&Member> = status.members.iter().filter(|member| is_out(member, OUT_MS, now)).collect();
     let explained: HashSet<_> = status.findings.iter().flat_map(Finding::faulty).collect();
@@ -69,7 +73,7 @@ fn telling(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<Item = &Mem
     out.into_iter().chain(others)
 }
 
-/// One whose container never ran has logged nothing.
+/// Returns whether the member has been down for more than `ms`. Excludes a member whose container never ran, since it has no log.
 fn is_out(member: &Member, ms: i64, now: Timestamp) -> bool {
     let fails = matches!(member.state, MemberState::Down | MemberState::NotServing | MemberState::Starting);
     let has_run = member.facts.as_ref().is_some_and(|facts| facts.phase != "Pending" || facts.restarts > 0);

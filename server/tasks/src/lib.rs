@@ -1,4 +1,7 @@
-//! Loops: supervised, cancellable, input-free; each full pass is idempotent.
+//! The server's background tasks: watching clusters, polling members, running operations, alerting, recording history and housekeeping.
+//!
+//! [`start`] spawns them all. [`probe::Prober`] polls members, and [`engine`] runs operations. Each task is a supervised, cancellable loop
+//! that takes no requests, and each full pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
 pub mod access;
 pub mod actions;
@@ -30,7 +33,7 @@ use menagerie_service::Services;
 use tokio::sync::mpsc;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
-/// Starts every loop of the panel.
+/// Spawns all background tasks.
 pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
     for cluster in services.clusters.iter() {
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
@@ -61,7 +64,7 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
 }
 
-/// What needs a schema begins as soon as there is one. A first administrator who cannot be made holds up no operation.
+/// Migrates the schema, then runs the tasks that need it. A failure to create the first administrator doesn't block operations.
 async fn with_schema(services: Arc<Services>, stop: CancellationToken) {
     prepare::schema(&services, &stop).await;
     committed::recall(&services).await;

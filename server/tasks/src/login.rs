@@ -1,5 +1,7 @@
-//! Tries the package's public default password where an object declares it: whether it opens the ensemble, or nobody heeds it, is a finding
-//! either way. One ensemble at a time, seldom, and never any other password.
+//! Tries the package's public default password on ensembles whose objects declare it.
+//!
+//! It is a finding either way, whether the password grants access or is ignored. Ensembles are checked rarely, one at a time, and never
+//! with any other password.
 
 use std::{
     collections::HashMap,
@@ -15,12 +17,12 @@ use menagerie_zookeeper::login;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-/// How often it is looked whether something is to be tried.
+/// How often to look for ensembles that are due for a check.
 const INTERVAL: Duration = Duration::from_secs(10);
-/// What was shown is shown again after so long.
+/// How long a result stays valid.
 const AGAIN: Duration = Duration::from_secs(600);
 
-/// Tries until told to stop.
+/// Checks ensembles until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut tried: HashMap<EnsembleName, Instant> = HashMap::new();
     loop {

@@ -1,4 +1,4 @@
-//! Keeps what people noted, and the credentials for ensembles, as Postgres has them, so that another replica's change counts here, too.
+//! Keeps users' notes and ensemble credentials in sync with Postgres, so that changes on other replicas take effect here too.
 
 use std::{sync::Arc, time::Duration};
 
@@ -9,7 +9,7 @@ use tracing::debug;
 
 const INTERVAL: Duration = Duration::from_secs(5);
 
-/// Reads them until told to stop. Without Postgres they stay as they were.
+/// Refreshes both until cancelled. While Postgres is unavailable, they stay unchanged.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
         for read in [services.refresh_notes().await, services.refresh_credentials().await] {

@@ -1,5 +1,6 @@
-//! Keeps the open operations of all ensembles in memory, so that no page and no stream asks Postgres for them. Nothing when Postgres does
-//! not answer: then actions are refused, and reads go on.
+//! Caches the open operations of all ensembles, so that pages and streams don't query Postgres for them.
+//!
+//! The cache is `None` while Postgres is unavailable. Actions are then refused, but reads still work.
 
 use std::{collections::HashMap, mem::replace, sync::Arc, time::Duration};
 
@@ -9,16 +10,16 @@ use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
-/// Other replicas' operations are seen within this time; our own wake the loop at once.
+/// Operations of other replicas appear within this interval. Local ones wake the loop immediately.
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// Reads them until told to stop.
+/// Refreshes the cache until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
         let (open, fault) = match services.store.open_operations().await {
             Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),
             Err(error) => {
-                // The pool only knows that it waited; a connection of its own knows why, and where.
+                // The pool only reports a timeout. A separate connection reveals the cause and the address.
                 let why = services.store.reach().await.err().unwrap_or(error);
                 let why = Error::from(why).chain();
                 if services.database_fault.borrow().as_ref() != Some(&why) {

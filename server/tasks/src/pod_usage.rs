@@ -1,4 +1,4 @@
-//! Reads from each cluster's Prometheus what the pods and volumes of members use.
+//! Reads the resource usage of members' pods and volumes from each cluster's Prometheus.
 
 use std::{sync::Arc, time::Duration};
 
@@ -13,7 +13,7 @@ use tracing::{info, warn};
 const FIRST: Duration = Duration::from_secs(5);
 const AGAIN: Duration = Duration::from_secs(50);
 
-/// Reads until told to stop.
+/// Polls Prometheus until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     stop.run_until_cancelled(join_all(services.config.prometheus.iter().map(|source| follow(&services, source)))).await;
 }

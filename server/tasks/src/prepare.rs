@@ -1,4 +1,4 @@
-//! Brings the schema up to date and makes the first administrator, as soon as Postgres answers. Until then the panel reads.
+//! Migrates the schema and creates the first administrator as soon as Postgres is reachable. Until then, Menagerie is read-only.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -8,10 +8,9 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
-/// How often Postgres is tried.
 const PAUSE: Duration = Duration::from_secs(2);
 
-/// Brings the schema up to date: tries until it is done or told to stop.
+/// Migrates the schema, retrying until it succeeds or is cancelled.
 pub(crate) async fn schema(services: &Services, stop: &CancellationToken) {
     let ready = || async {
         services.store.reach().await?;
@@ -28,7 +27,7 @@ pub(crate) async fn schema(services: &Services, stop: &CancellationToken) {
     until_done(stop, migrate).await;
 }
 
-/// Makes the first administrator, where one is configured, and else says in the log how one is made. Tries until it is done or told to stop.
+/// Creates the first administrator if one is configured, and otherwise logs how to create one. Retries until it succeeds or is cancelled.
 pub(crate) async fn first_admin(services: &Services, stop: &CancellationToken) {
     match &services.config.first_admin {
         Some(first) => until_done(stop, || services.accounts.ensure_first_admin(first)).await,
@@ -39,16 +38,17 @@ pub(crate) async fn first_admin(services: &Services, stop: &CancellationToken) {
 async fn offer_first(services: &Services) -> Result<()> {
     if let Some(secret) = services.accounts.offer_first().await? {
         let page = menagerie_routes::login_first(&secret);
-        // Whoever logs little must still find it.
+        // A warning, so that it shows even with a quiet log level.
         warn!("nobody has an account yet. Make the first administrator within a day at {}{page}", services.config.address());
     }
     Ok(())
 }
 
-/// How long a reason is not repeated. One that refuses and one that is silent may take turns while Postgres starts.
+/// The minimum time before the same cause is logged again. Refusals and timeouts may alternate while Postgres starts.
 const TOLD: Duration = Duration::from_mins(10);
 
-/// Says why not each time that the reason is another one: a server that is back may still refuse.
+/// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a server that is reachable again may still
+/// refuse.
 async fn until_done<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
     let mut told: HashMap<String, Instant> = HashMap::new();
     while let Err(error) = attempt().await {

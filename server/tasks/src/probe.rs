@@ -1,5 +1,6 @@
-//! Asks every member how it is: `srvr` often, `mntr` seldom, jittered, never two questions to one member at once, and at once when its pod
-//! changed or somebody asks for it. It judges nothing: answers go to `live`, which folds them.
+//! Polls every member: `srvr` often and `mntr` rarely, with jitter, and immediately after a pod change or on request.
+//!
+//! A member never gets two requests at once. This module passes responses to the fleet state, which derives the verdicts.
 
 mod delay;
 mod kept;
@@ -28,26 +29,26 @@ use tracing::warn;
 use turns::Turns;
 use visit::{Report, Visit};
 
-/// How often the turns are looked through; changes and wishes wake the loop in between.
+/// How often the schedule is checked. Changes and poll requests wake the loop in between.
 const TICK: Duration = Duration::from_millis(200);
 
-/// The loop with everything that it needs.
+/// The polling loop and its dependencies.
 pub struct Prober {
-    /// Where answers go, and whose members there are.
+    /// The fleet state, which lists the members and receives their responses.
     pub present: Arc<Present>,
-    /// The way to a member.
+    /// Opens a connection to a member.
     pub open: Open,
-    /// For members that speak only TLS.
+    /// Provides the certificates for members that accept only TLS.
     pub certificates: Certificates,
-    /// How often, and how many at once.
+    /// The poll intervals and the concurrency limit.
     pub config: ProbeConfig,
-    /// Time.
+    /// The source of timestamps.
     pub clock: Clock,
-    /// Where questions are counted.
+    /// The metrics that count the requests.
     pub metrics: Arc<Metrics>,
 }
 
-/// What all visits have in common.
+/// The state shared by all polls.
 struct Shared {
     prober: Prober,
     permits: Semaphore,
@@ -55,7 +56,7 @@ struct Shared {
 }
 
 impl Prober {
-    /// Asks until told to stop.
+    /// Polls members until cancelled.
     pub async fn run(self, stop: CancellationToken) {
         let shared = Arc::new(Shared { permits: Semaphore::new(self.config.concurrency), room: Room::of_process(), prober: self });
         let prober = &shared.prober;
@@ -91,7 +92,7 @@ impl Prober {
         }
     }
 
-    /// Members are asked four times as often while something is wrong, for as long as that is news.
+    /// Returns the time until the member's next poll. Members are polled four times as often while a problem is recent.
     fn pace(&self, report: &Report) -> Duration {
         let usual = Duration::from_millis(self.config.srvr_interval_ms);
         let row = (!report.was_routine).then(|| self.present.board.find(&report.visit.name)).flatten();
@@ -100,11 +101,11 @@ impl Prober {
     }
 }
 
-/// With how late it began.
+/// Runs a poll once a permit is free. Returns its report and how late it started.
 async fn pay(shared: Arc<Shared>, visit: Visit) -> (Report, Duration) {
-    // The semaphore is never closed; without a permit the visit would merely be one too many.
+    // The semaphore is never closed. Without a permit, the poll would merely exceed the limit by one.
     let _permit = shared.permits.acquire().await;
     let delay = visit.due_at.elapsed();
-    // On the heap only once it begins: hundreds wait for a permit, and a visit under way is large.
+    // Allocate the future only once the poll starts: it is large, and hundreds of polls may be waiting for a permit.
     (Box::pin(visit.pay(&shared.prober, &shared.room)).await, delay)
 }

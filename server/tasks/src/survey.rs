@@ -1,4 +1,5 @@
-//! Asks members now and then what forecasts need: their clock, their certificate, and how near one address is to their limit of connections.
+//! Periodically collects the data that forecasts need: each member's clock, its certificate, and how close one client address is to its
+//! connection limit.
 
 use std::{
     collections::HashMap,
@@ -16,21 +17,21 @@ use tokio_util::sync::CancellationToken;
 
 use super::probe::meter::Meter;
 
-/// A member whose connections may be near their limit is asked as often as this.
+/// How often a member is polled while it may be near its connection limit.
 const LOOK: Duration = Duration::from_secs(15);
 const LIMIT: Duration = Duration::from_secs(3);
 const AT_ONCE: usize = 8;
-/// Each look at a certificate leaves a line in the server's log.
+/// How often a certificate is read. Each read leaves a line in the server's log.
 const CERTIFICATE_AGAIN: Duration = Duration::from_secs(6 * 3_600);
 
-/// When a pod was last asked, and when for its certificate.
+/// The times at which a pod was last polled and its certificate last read.
 #[derive(Clone, Copy)]
 struct Asked {
     at: Instant,
     for_certificate: Instant,
 }
 
-/// Asks until told to stop.
+/// Collects diagnostics until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let every = Duration::from_secs(services.config.probe.survey_interval_s);
     let mut known: HashMap<String, Asked> = HashMap::new();
@@ -41,7 +42,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                 let Some(uid) = member.facts.as_ref().map(|facts| facts.uid.clone()) else { continue };
                 let asked = before.get(&uid).copied();
                 known.extend(asked.map(|asked| (uid.clone(), asked)));
-                // A member behind TLS without an AdminServer is never seen to serve, and its certificate ends all the same.
+                // A TLS-only member without an AdminServer is never seen serving, but its certificate still expires.
                 let is_there = member.state.serves() || services.present.is_tls_only(&status.name, &member.pod, &uid);
                 if is_there && asked.is_none_or(|asked| asked.at.elapsed() >= every || may_be_crowded(member)) {
                     let (services, status) = (services.clone(), status.clone());
@@ -54,7 +55,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     }
 }
 
-/// Whether one address could hold three quarters of the limit, if it had opened all that are new since.
+/// Returns whether one address would exceed three quarters of the limit if it had opened all connections added since the last poll.
 fn may_be_crowded(member: &Member) -> bool {
     let is_near = |(crowd, now): (Crowd, u32)| u64::from(crowd.busiest + now.saturating_sub(crowd.all)) * 4 > u64::from(crowd.limit) * 3;
     member.survey.crowd.zip(member.clients()).is_some_and(is_near)
@@ -82,7 +83,7 @@ async fn visit(services: &Services, name: &EnsembleName, member: &Member, asked:
     }
     let is_overdue = found.certificate.is_some_and(|one| one.is_overdue(before));
     let is_tls_only = services.present.is_tls_only(name, &member.pod, &facts.uid);
-    // An operator that replaces pods for their certificates sees to them itself.
+    // Skip certificates that an operator rotates itself by replacing the pods.
     let found_port = services.present.tls_port(name, &member.pod, &facts.uid);
     let port =
         found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port)).filter(|_| facts.replaced_at.is_none());
@@ -101,7 +102,8 @@ async fn visit(services: &Services, name: &EnsembleName, member: &Member, asked:
     Some((facts.uid.clone(), Asked { at: Instant::now(), for_certificate }))
 }
 
-/// Their clock was read at some time between ours, and cut to the second: only what lies outside of that is a difference.
+/// Returns the offset of a member's clock. It was read between `before` and `after` and truncated to the second, so only the part outside
+/// that range counts.
 fn offset_s(before: Timestamp, theirs: Timestamp, after: Timestamp) -> i32 {
     let seconds = after.seconds_until(theirs) - theirs.plus_ms(999).seconds_until(before);
     seconds.clamp((-i32::MAX).into(), i32::MAX.into()) as i32

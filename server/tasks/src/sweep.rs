@@ -1,4 +1,5 @@
-//! Removes what has run out in Postgres: ended sessions, counts of failed sign-ins that slow nothing any more, old actions of OpenSaola, ensembles that are long gone.
+//! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old OpenSaola actions, and long-deleted
+//! ensembles.
 
 use std::{sync::Arc, time::Duration};
 
@@ -7,10 +8,10 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// Nothing depends on the sweep being soon: what has run out is not looked at.
+/// The sweep isn't urgent, because readers ignore expired rows.
 const INTERVAL: Duration = Duration::from_secs(60);
 
-/// Sweeps until told to stop. Without Postgres there is nothing to sweep.
+/// Sweeps until cancelled. Passes are skipped while Postgres is unavailable.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     loop {
         tokio::select! {

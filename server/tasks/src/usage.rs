@@ -1,4 +1,4 @@
-//! Measures the tree of every healthy ensemble once a day, one after the other, so that its growth is known before anybody asks.
+//! Measures the znode tree of every healthy ensemble once a day, one at a time, so that its growth is known before a user asks.
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
@@ -8,12 +8,12 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// Before each pass: a panel that has just started has more urgent things to ask.
+/// The delay before each pass, including the first: a new replica has more urgent requests to make.
 const INTERVAL: Duration = Duration::from_secs(900);
-/// Between two ensembles.
+/// The delay between ensembles.
 const PAUSE: Duration = Duration::from_secs(2);
 
-/// Measures until told to stop.
+/// Measures trees until cancelled.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.config.znodes.measure_daily {
         stop.run_until_cancelled(measure(&services)).await;

@@ -1,5 +1,7 @@
-//! Carries what the watches of one cluster see to `live`: the ensembles that were touched, or all of them after a fresh list, a silence or
-//! a return. Each pass looks at the present state only, so a missed change costs nothing.
+//! Applies one cluster's watch events to the fleet state.
+//!
+//! Updates the affected ensembles, or all of them after a relist, an outage or a recovery. Each pass reads only the current state, so a
+//! missed event does no harm.
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
@@ -9,12 +11,12 @@ use menagerie_service::Services;
 use tokio::time::{Instant, interval_at};
 use tokio_util::sync::CancellationToken;
 
-/// A full pass so often heals whatever an event could have missed.
+/// How often a full pass repairs anything that events may have missed.
 const FULL_PASS: Duration = Duration::from_secs(30);
-/// So often it is looked which troubles of operators' objects have lasted for too long: of what stands still no event tells.
+/// How often to check for operator problems that have lasted too long. A stalled object produces no events.
 const RIPENING: Duration = Duration::from_secs(5);
 
-/// Follows one cluster until told to stop.
+/// Watches one cluster until cancelled.
 pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
     tokio::select! {
         () = stop.cancelled() => {}
@@ -63,7 +65,7 @@ fn everything(services: &Services, cluster: &Cluster) {
     services.present.silence(cluster.name(), silent_since, now);
 }
 
-/// Looks at what has that name now.
+/// Updates the fleet state from the objects that currently have this name.
 pub(super) fn one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
     let now = services.clock.now();
     let seen = cluster.observe(namespace, name, now);

@@ -1,4 +1,4 @@
-//! One look at every rule of every subject.
+//! Evaluates every alert rule once for every subject.
 
 use std::collections::HashMap;
 
@@ -35,7 +35,7 @@ pub(super) fn at_all(services: &Services, tracker: &mut Tracker, now: Now) {
             answering.push(cluster.name);
         }
     }
-    // That an ensemble is gone is known only while its cluster answers.
+    // An ensemble is known to be gone only while its cluster is reachable.
     let is_gone =
         |on: &Scope| matches!(on, Scope::Ensemble(name) if answering.contains(&name.cluster) && services.status_of(name).is_err());
     for on in tracker.subjects().into_iter().filter(is_gone) {

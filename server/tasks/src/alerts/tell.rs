@@ -1,4 +1,4 @@
-//! The loop of one receiver: one that is slow holds up no other.
+//! Sends alerts to one receiver. Each receiver has its own loop, so that a slow one doesn't delay the others.
 
 use std::time::{Duration, Instant};
 
@@ -14,10 +14,10 @@ use tracing::{info, warn};
 
 use super::Desk;
 
-/// What fires within this time goes in one message. After a failure it doubles, up to the longest.
+/// Alerts that fire within this interval share a message. It doubles on repeated failures, up to `MAX_BACKOFF`.
 const GATHER: Duration = Duration::from_secs(5);
 const LONGEST: Duration = Duration::from_secs(60);
-/// So often Alertmanager hears again of what fires.
+/// How often firing alerts are sent to Alertmanager again.
 const REPEAT: Duration = Duration::from_secs(60);
 
 pub(super) async fn run(services: &Services, to: &ReceiverConfig, desk: &Mutex<Desk>) {
@@ -31,13 +31,13 @@ pub(super) async fn run(services: &Services, to: &ReceiverConfig, desk: &Mutex<D
         let is_quiet = to.quiet.as_ref().is_some_and(|quiet| quiet.holds(now));
         let wants = |alert: &Alert| is_for(services, to, alert) && services.alerting.muted_until(alert, now).is_none();
         let is_alertmanager = to.kind == ReceiverKind::Alertmanager;
-        // What Alertmanager has must be kept alive in quiet hours too.
+        // Alerts that Alertmanager already has must be kept alive during quiet hours too.
         let is_urgent =
             |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.told.contains_key(&to.name));
         let mut due = own.tracker.due(&to.name, wants, |alert| !is_quiet || is_urgent(alert));
         let is_muted = |alert: &Alert| services.alerting.muted_until(alert, now).is_some();
         let is_open_there = |alert: &&Alert| is_alertmanager && alert.resolved_at.is_none() && alert.told.contains_key(&to.name);
-        // Alertmanager pages until it hears of an end. The alert is due again if it outlasts the mute.
+        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it outlasts the mute.
         let muted = own.tracker.alerts().filter(is_open_there).filter(|alert| is_muted(alert));
         due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
         let repeats = repeated.elapsed() > REPEAT;
@@ -74,7 +74,8 @@ pub(super) async fn run(services: &Services, to: &ReceiverConfig, desk: &Mutex<D
     }
 }
 
-/// Alerts of a cluster and of Menagerie itself are for everybody who has something in them.
+/// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie itself go to every receiver whose scopes
+/// overlap them.
 fn is_for(services: &Services, to: &ReceiverConfig, alert: &Alert) -> bool {
     let is_within = to.ensembles.is_empty() || to.ensembles.iter().any(|scope| scope.meet(&alert.on).is_some());
     let has_labels = || match &alert.on {

@@ -1,5 +1,7 @@
-//! That nobody else changes the ensemble meanwhile: another panel has another Postgres, and one cluster under two names has two rows in this one. They
-//! meet at a Lease beside the StatefulSet. Where the panel may not write one, nothing keeps them apart.
+//! Locks an ensemble with a Kubernetes Lease next to its StatefulSet.
+//!
+//! The lease in Postgres isn't enough: another installation has its own database, and a cluster configured under two names has two rows.
+//! Without permission to write Leases, nothing prevents such concurrent operations.
 
 use menagerie_kubernetes::{Hand, Holder, lease_of};
 use menagerie_model::{
@@ -14,8 +16,10 @@ use tracing::debug;
 
 use super::{conditions::check, halt::Halt, hold::lease_for, run::Run};
 
-/// Takes the ensemble in hand before the first step that is left. Another holder is given as long as it may be silent: one that shows a sign of life
-/// pauses this operation, and one that does not has died.
+/// Acquires the Lease before the first remaining step.
+///
+/// If it has another holder, waits for one lease duration. A renewal in that time pauses this operation. Otherwise the holder is considered
+/// dead.
 pub(super) async fn take(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.intent.action() == ActionKind::Create {
         return Ok(());
@@ -43,11 +47,11 @@ pub(super) async fn take(run: &mut Run<'_>) -> Result<(), Halt> {
     }
 }
 
-/// Lets others have it, before it is recorded that the work stopped. One that is not told waits as long as a dead holder may be silent.
+/// Releases the Lease. Call it before recording that the work has stopped. If it fails, the next operation waits for the Lease to expire.
 pub(super) async fn leave(run: &Run<'_>) {
     let Ok(cluster) = run.cluster() else { return };
     let set = run.services.stateful_set(&run.name);
-    // The heartbeat may have written at the same moment.
+    // The write may conflict with a renewal.
     for _ in 0..3 {
         match cluster.leave_hold(&run.name.namespace, &set, &run.id.0).await {
             Ok(_) => return,
@@ -56,7 +60,7 @@ pub(super) async fn leave(run: &Run<'_>) {
     }
 }
 
-/// Renews the hold beside the work, and returns once somebody else has it.
+/// Renews the Lease periodically, and returns once another holder has taken it over.
 pub(super) async fn lost(services: &Services, name: &EnsembleName, id: &OperationId) {
     let span = lease_for(services);
     let mut had = false;

@@ -1,4 +1,4 @@
-//! Taking one member's pod away. The guards pass right before each try, and where a disruption budget says "not now" it is waited for.
+//! Removes a member's pod. Rechecks the guards before each attempt, and waits while a PodDisruptionBudget blocks the eviction.
 
 use std::time::Duration;
 
@@ -19,10 +19,12 @@ use super::{
     scale::stateful_set,
 };
 
-/// Between two tries: a budget is counted anew when a pod becomes Ready, or a drain has ended.
+/// The delay between eviction attempts. A budget is recalculated when a pod becomes Ready or a drain ends.
 const AGAIN: Duration = Duration::from_secs(3);
 
-/// Has the pod with this uid go. One that does not serve is deleted: no budget protects what is lost, and some would keep it for ever.
+/// Evicts the pod with this UID.
+///
+/// Deletes it instead if the member isn't serving, because a PodDisruptionBudget could block the eviction forever.
 pub(super) async fn take(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str, &str)) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     loop {
@@ -48,7 +50,7 @@ pub(super) async fn take(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str, &str)
     }
 }
 
-/// The pod that a smaller ensemble has no more use for ends for nobody on a node that is lost, unless Kubernetes is told not to wait.
+/// Force-deletes the pod that a scale-down removes if its node is lost. It would otherwise stay terminating forever.
 pub(super) async fn end_on_lost_node(run: &mut Run<'_>, look: &Look) -> Result<(), Halt> {
     let (Step::StopMember { pod, .. } | Step::ShrinkByOwner { pod, .. }) = &run.progress.steps[run.at].step else { return Ok(()) };
     let Some(left) = look.pod(pod).filter(|left| left.terminating) else { return Ok(()) };

@@ -1,5 +1,7 @@
-//! Bringing an ensemble of our own layout back to what its members served by: the earlier template and the earlier settings are written back, and the
-//! pods that could not start by the newer ones are replaced. A member that serves is never touched.
+//! Rolls an ensemble with Menagerie's layout back to its last known good state.
+//!
+//! Restores the earlier pod template and settings, and replaces the pods that couldn't start with the newer ones. Never touches a serving
+//! member.
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
@@ -10,10 +12,10 @@ use menagerie_model::{
 
 use super::{conditions::check, guard, halt::Halt, look::Look, run::Run, scale::stateful_set, settings};
 
-/// Times that a write may meet a change of the object that is not one of its template: its status is written often.
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the template.
 const TRIES: usize = 8;
 
-/// Writes the template of that revision back, unless it is the newest already, and waits until pods are made by it.
+/// Restores the template of this revision, unless it is already the newest, and waits until new pods would use it.
 pub(super) async fn put_template_back(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
     write(run, revision).await?;
     run.until(0, |look| {
@@ -43,7 +45,7 @@ async fn write(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
         }
         match cluster.put_template_back(&namespace, &set, revision, &seen.resource_version, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: its status changes all the time.
+            // Probably just a status update, so read the object again.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -51,14 +53,14 @@ async fn write(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
     Err(Halt::Failed(Trouble::Conflict { object: format!("StatefulSet {set}") }))
 }
 
-/// Writes the settings of before, and takes the notes away that say that others were written.
+/// Restores the earlier settings, and removes the annotations that record the newer ones.
 pub(super) async fn put_settings_back(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     settings::write_these(run, object, changes).await?;
     let (cluster, namespace, set) = (run.cluster()?, run.name.namespace.clone(), stateful_set(run));
     run.answered(|| cluster.forget_settings(&namespace, &set)).await
 }
 
-/// Deletes the pods that were planned, if they still do not serve, and waits until each is another one.
+/// Deletes the planned pods that still aren't serving, and waits until each has been replaced.
 pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
     guard::allows(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
@@ -77,7 +79,7 @@ pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Resu
     .await
 }
 
-/// The planned pod itself came up after all.
+/// Returns whether the planned pod itself has started serving after all.
 fn serves(look: &Look, planned: &PlannedPod) -> bool {
     let is_it = |member: &&menagerie_model::Member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid);
     look.status.members.iter().find(is_it).is_some_and(|member| member.state.serves())

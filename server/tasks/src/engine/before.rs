@@ -1,5 +1,7 @@
-//! Whether a pod can come back, asked once more right before it goes: a node that was cordoned, or a Secret that was removed since the plan, must not cost
-//! a member. Changes nothing; what is in the way pauses the operation.
+//! Checks that a pod can be recreated, right before it is removed.
+//!
+//! A node cordoned or a Secret deleted since planning must not cost a member. The check changes nothing, and a blocker pauses the
+//! operation.
 
 use std::time::Duration;
 
@@ -8,10 +10,10 @@ use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run};
 
-/// Another pod that is just starting, or a node that was not ready for a moment, is no reason.
+/// How long a blocker is tolerated. It may be transient, such as another pod starting or a node that is briefly not ready.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Waits until nothing keeps a new pod of that name away, or pauses the operation.
+/// Waits until nothing would prevent this pod from being recreated, or pauses the operation.
 pub(super) async fn pass(run: &mut Run<'_>, pod: &str) -> Result<(), Halt> {
     let until = Instant::now() + PATIENCE;
     loop {

@@ -1,5 +1,7 @@
-//! Changing the size of an ensemble that an operator runs: its number is written once, then the members' own voting view and the operator's own
-//! status are waited for. Members start, stop and vote by the operator's doing. Only a vote that a member kept beyond its end is taken from here.
+//! Scales an ensemble that an operator manages.
+//!
+//! Writes the size once, then waits for the members' voting view and the operator's status. The operator starts and stops members and
+//! manages their votes. This module only removes a vote that a departed member left behind.
 
 use std::time::Duration;
 
@@ -19,12 +21,12 @@ use super::{
     scale, votes,
 };
 
-/// Times that a write may meet a change of the object that is not one of its size: operators write their defaults and their status back.
+/// The limit on write attempts. Operators write back defaults and status, which causes conflicts that are unrelated to the size.
 const TRIES: usize = 8;
-/// A member gives up its vote before its pod ends; so soon the others say so.
+/// How long the other members may take to report that a member gave up its vote, which it does before its pod ends.
 const AGREED: Duration = Duration::from_secs(10);
 
-/// Members join up to `myid`, each with its vote.
+/// Adds voters up to `myid`.
 pub(super) async fn grow(run: &mut Run<'_>, myid: MyId, members: u16) -> Result<(), Halt> {
     write(run, members, |declared| declared >= members).await?;
     run.until(0, |look| {
@@ -36,7 +38,7 @@ pub(super) async fn grow(run: &mut Run<'_>, myid: MyId, members: u16) -> Result<
     .await
 }
 
-/// The highest member gives up its vote and goes. Its image's stop hook does that in time, or is killed on the way: then its vote is taken.
+/// Removes the highest member. The image's stop hook normally gives up its vote. If the hook is killed first, the vote is removed here.
 pub(super) async fn shrink(run: &mut Run<'_>, myid: MyId, pod: &str, members: u16) -> Result<(), Halt> {
     write(run, members, |declared| declared <= members).await?;
     let gone = |look: &Look| vec![number(look, members), check(Condition::PodGone, look.pod(pod).is_none(), pod, look.at)];
@@ -52,8 +54,9 @@ pub(super) async fn shrink(run: &mut Run<'_>, myid: MyId, pod: &str, members: u1
     .await
 }
 
-/// Whether a member without a pod is still counted among the voters. Where the lists of servers are static nobody can take its vote: the others are
-/// restarted with another list.
+/// Returns whether a member whose pod is gone still counts as a voter.
+///
+/// Always `false` with static server lists: the vote can't be removed, and the other members are restarted with a new list instead.
 async fn keeps_its_vote(run: &mut Run<'_>, myid: MyId) -> Result<bool, Halt> {
     let until = Instant::now() + AGREED;
     loop {
@@ -73,7 +76,7 @@ fn number(look: &Look, members: u16) -> Check {
     check(Condition::NumberWritten, declared == Some(members), evidence, look.at)
 }
 
-/// As many voters as members by ZooKeeper's own view, one leader, all synced, and an operator that knows it.
+/// Checks that ZooKeeper reports as many voters as members, all synced under one leader, and that the operator has caught up.
 fn settled(look: &Look, members: u16) -> [Check; 4] {
     let voters = look.status.members.iter().filter(|member| member.votes()).map(|member| member.myid.to_string());
     let voters: Vec<String> = voters.collect();
@@ -85,13 +88,13 @@ fn settled(look: &Look, members: u16) -> [Check; 4] {
     ]
 }
 
-/// The operator's own account, which lags: before it says what it was told, it must not be told anything else.
+/// Checks the operator's status, which lags. The operator must not be given another change before it reports the last one.
 pub(super) fn caught_up(look: &Look) -> Check {
     let says = look.status.chain.iter().filter_map(|layer| Some(format!("{} {}", layer.kind, layer.says.as_ref()?)));
     check(Condition::OwnerCaughtUp, look.observed.caught_up, says.collect::<Vec<_>>().join(", "), look.at)
 }
 
-/// Writes the number unless it is already as `done` says, after the guards have passed once more.
+/// Rechecks the guards and writes the size, unless the declared size already satisfies `is_done`.
 async fn write(run: &mut Run<'_>, members: u16, done: impl Fn(u16) -> bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let size = size(run).await?;
@@ -114,7 +117,7 @@ async fn write(run: &mut Run<'_>, members: u16, done: impl Fn(u16) -> bool) -> R
         }
         match cluster.set_owner_size(&namespace, &size, members, &seen.resource_version, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a change of the number is one that matters.
+            // Read the object again: the conflict matters only if the size changed.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -122,7 +125,7 @@ async fn write(run: &mut Run<'_>, members: u16, done: impl Fn(u16) -> bool) -> R
     Err(conflict())
 }
 
-/// Where the number stands, as last seen.
+/// Returns the object that declares the size, as last observed.
 async fn size(run: &mut Run<'_>) -> Result<OwnerSize, Halt> {
     loop {
         if let Some(look) = run.look().await? {

@@ -1,4 +1,5 @@
-//! What a step waits for, as pure judgements of one look, each with its figures. A condition that nobody can judge is not met.
+//! The conditions that steps wait for. Each is a pure function of one snapshot and carries its evidence. A condition that can't be
+//! evaluated is not met.
 
 use menagerie_model::{
     Member, MyId, Timestamp, Zxid,
@@ -8,10 +9,11 @@ use menagerie_model::{
 
 use super::look::{Counts, Look, serving};
 
-/// Numbers of znodes of two members are read up to one interval of probing apart: a few writes' difference says nothing.
+/// The tolerated difference between znode counts: a fixed number, plus the count divided by the second value.
+///
+/// Two members are read up to one poll interval apart, so a difference of a few writes means nothing.
 const ZNODES_APART: (u64, u64) = (16, 50);
 
-/// A condition, judged.
 pub(super) fn check(condition: Condition, met: bool, evidence: impl Into<String>, at: Timestamp) -> Check {
     Check { condition, met, evidence: evidence.into(), at }
 }
@@ -19,14 +21,15 @@ pub(super) fn check(condition: Condition, met: bool, evidence: impl Into<String>
 /// The voters that a step waits for.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Wanted {
-    /// With a vote.
+    /// The total number of voters.
     pub voters: u16,
-    /// So many of them were out already when it was planned, and may stay so.
+    /// The number of voters that were already down at planning time, and may stay down.
     pub out: u16,
 }
 
-/// The six conditions after a restart, for the member whose pod had this uid. `mark` is the leader's zxid as noted
-/// when the member first served again.
+/// Evaluates the six conditions after the restart of the member whose pod had `old_uid`.
+///
+/// `target_zxid` is the leader's zxid at the time when the member was first seen serving again.
 pub(super) fn six(look: &Look, myid: MyId, old_uid: &str, mark: Option<Zxid>, wanted: Wanted) -> Vec<Check> {
     let Some(member) = look.member(myid) else { return vec![check(Condition::NewPodReady, false, "no pod", look.at)] };
     vec![
@@ -52,7 +55,7 @@ fn new_pod(look: &Look, facts: Option<&PodFacts>, old_uid: &str) -> Check {
     check(Condition::NewPodReady, met, evidence, look.at)
 }
 
-/// It serves, and, where it tells its peer state (3.6 on), it is in broadcast.
+/// Checks that the member is serving and, if it reports a peer state (3.6 and later), is in the broadcast phase.
 pub(super) fn answers(look: &Look, member: &Member) -> Check {
     let serves = serving(member);
     let peer_state = member.mntr.as_ref().and_then(|seen| seen.value.peer_state.as_deref());
@@ -65,7 +68,7 @@ pub(super) fn answers(look: &Look, member: &Member) -> Check {
     check(Condition::AnswersSrvr, serves.is_some() && settled, evidence, look.at)
 }
 
-/// As `srvr` names the mode, where it names one.
+/// Returns the state's name, using the term of `srvr` if there is one.
 const fn said(state: MemberState) -> &'static str {
     match state {
         MemberState::Leader => "leader",
@@ -81,13 +84,14 @@ const fn said(state: MemberState) -> &'static str {
     }
 }
 
-/// The leader counts every other voter as synced, and no pod of theirs is ending. Where it may not be asked (`mntr` off the whitelist, no AdminServer), every voter's own
-/// answer as follower must do.
+/// Checks that the leader counts every other voter as synced, and that none of their pods is terminating.
+///
+/// If the leader can't be queried (`mntr` not whitelisted, no AdminServer), relies on each voter reporting itself as a follower.
 pub(super) fn synced(look: &Look) -> Check {
     synced_but(look, 0)
 }
 
-/// The same of all but this many voters.
+/// Works like [`synced`], but allows `down` voters to be missing.
 fn synced_but(look: &Look, out: u16) -> Check {
     let (voters, serving) = look.voters();
     let all_serve = serving > 0 && serving + out >= voters;
@@ -111,7 +115,9 @@ fn zxid_reached(look: &Look, member: &Member, mark: Option<Zxid>) -> Check {
     check(Condition::ZxidReached, met, evidence, look.at)
 }
 
-/// Right after an election the leader shows counter 0 of the new epoch, and followers the older zxid until the first write.
+/// Returns whether `zxid` has reached the target, and the evidence.
+///
+/// After an election, the leader reports counter 0 of the new epoch, while followers report the older zxid until the first write.
 fn reached(own: Zxid, mark: Zxid, leader: Zxid) -> (bool, String) {
     let unwritten = leader.counter() == 0 && own.epoch() < leader.epoch();
     let met = unwritten || own.epoch() == leader.epoch() && own >= mark;
@@ -123,7 +129,7 @@ fn reached(own: Zxid, mark: Zxid, leader: Zxid) -> (bool, String) {
     (met, evidence)
 }
 
-/// Exactly one leader, and as many voters as before.
+/// Checks that there is exactly one leader and the expected number of voters.
 pub(super) fn one_leader(look: &Look, voters: u16) -> Check {
     let leader = look.leader();
     let (now, _) = look.voters();
@@ -131,12 +137,12 @@ pub(super) fn one_leader(look: &Look, voters: u16) -> Check {
     check(Condition::OneLeader, leader.is_some() && now == voters, format!("{named}, {now} of {voters} voters"), look.at)
 }
 
-/// Whether this many znodes are clearly fewer than those.
+/// Returns whether `znodes` is below `baseline` by more than the tolerance.
 pub(super) const fn is_less(znodes: u64, than: u64) -> bool {
     znodes + ZNODES_APART.0 + than / ZNODES_APART.1 < than
 }
 
-/// A wiped volume shows here before the next pod is touched.
+/// Checks that the member has about as many znodes as the leader. This reveals a wiped volume before the next pod is touched.
 pub(super) fn znodes_equal(look: &Look, member: &Member) -> Check {
     let (own, leader) = (serving(member), look.leader().and_then(serving));
     let (met, evidence) = match (own, leader) {
@@ -149,12 +155,11 @@ pub(super) fn znodes_equal(look: &Look, member: &Member) -> Check {
     check(Condition::ZnodeCountEqual, met, evidence, look.at)
 }
 
-/// The wanted voters serve under one leader, and are synced with it.
+/// Checks that the expected voters are serving under one leader and are synced with it.
 pub(super) fn whole(look: &Look, wanted: Wanted) -> [Check; 3] {
     [voters_serve(look, wanted), one_leader(look, wanted.voters), synced_but(look, wanted.out)]
 }
 
-/// All wanted voters serve.
 fn voters_serve(look: &Look, wanted: Wanted) -> Check {
     let (voters, serving) = look.voters();
     let met = voters == wanted.voters && serving + wanted.out >= voters;

@@ -1,4 +1,4 @@
-//! Making an ensemble: its objects are written, then its voters are waited for and watched. Writing them again changes nothing.
+//! Creates an ensemble: applies its objects, then waits for its voters and watches them. Applying the objects is idempotent.
 
 use std::time::Duration;
 
@@ -18,11 +18,12 @@ use super::{
     run::Run,
 };
 
-/// Between two looks whether the platform has made the object beneath its own.
+/// How often to check whether OpenSaola has created the object beneath its own.
 const LOOK: Duration = Duration::from_secs(1);
 
-/// Writes every object of the bundle. Server-side apply: what is there already, from before a crash, stays as it is. Which object it was is recorded:
-/// one that somebody makes anew under the name is another ensemble.
+/// Applies every object of the bundle. With server-side apply, objects written before a crash stay as they are.
+///
+/// Records the UID, because an object recreated under the same name is a different ensemble.
 pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let Intent::Create(spec) = run.plan.intent.clone() else {
@@ -35,8 +36,10 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
     run.keep(vec![check(Condition::ObjectsWritten, true, format!("{count} of {count}"), now)]).await
 }
 
-/// Waits until all voters serve under one leader, and for the note that they did, which is made as soon as a majority does (`task::formed`): from then
-/// on a member with an empty volume joins them, and never forms an ensemble of its own.
+/// Waits until all voters are serving under one leader, and ensures that the ensemble is marked as formed.
+///
+/// The `formed` task sets that mark as soon as a majority serves. From then on, a member with an empty volume joins the others and never
+/// forms its own ensemble.
 pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
     let steady_s = run.services.config.operation.steady_s;
     let ours = is_ours(run);
@@ -57,9 +60,9 @@ pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), 
     run.answered(|| cluster.mark_formed(&name, &uid)).await
 }
 
-/// Tells pravega's operator that its record exists in the data that is taken over, and sets that record to the new size.
+/// Tells the pravega operator that its record exists in the adopted data, and sets that record to the new size.
 ///
-/// Returns an unmet check if the members refuse the write. The step goes on, because waiting wouldn't help and the ensemble serves.
+/// Returns an unmet check if the members refuse the write. The step continues, because waiting wouldn't help and the ensemble is serving.
 async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, Halt> {
     let Intent::Create(spec) = &run.plan.intent else { return Ok(None) };
     if !spec.takes_over || !matches!(spec.driver, DriverKind::Pravega | DriverKind::OpenSaola) {
@@ -88,12 +91,12 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
     }
 }
 
-/// Members of our own bundle read that note; an operator's members have their own ways.
+/// Returns whether the ensemble is created from Menagerie's own bundle. Only those members read the formed mark.
 fn is_ours(run: &Run<'_>) -> bool {
     matches!(&run.plan.intent, Intent::Create(spec) if spec.driver == DriverKind::StatefulSet)
 }
 
-/// Watches that it stays so.
+/// Waits until the ensemble has stayed healthy for `seconds`.
 pub(super) async fn watch(run: &mut Run<'_>, seconds: u16) -> Result<(), Halt> {
     let wanted = Wanted { voters: run.plan.after.voters.len() as u16, out: run.known_out() };
     run.until(seconds, |look| conditions::whole(look, wanted).into()).await

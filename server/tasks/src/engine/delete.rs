@@ -1,5 +1,7 @@
-//! Ending an ensemble. It is no longer in memory once its object is gone, so what is waited for is asked of Kubernetes and not of a look; every
-//! step begins with what is there, so that a panel that was killed in the middle goes on where it was.
+//! Deletes an ensemble.
+//!
+//! Once its object is gone the ensemble has no snapshot, so these steps query Kubernetes instead. Each starts from the current state, so
+//! that the operation can resume after a crash.
 
 use menagerie_kubernetes::{Deleted, WriteError};
 use menagerie_model::{
@@ -12,11 +14,11 @@ use tokio::time::Instant;
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
-/// An operator may make a StatefulSet once more while it takes its leave of an object that is deleted; within so many seconds that is there, and is
-/// collected.
+/// How long everything must stay gone. An operator may recreate a StatefulSet while it cleans up a deleted object. Within this time, that
+/// StatefulSet appears and is garbage-collected.
 const LEAVE_S: i64 = 4;
 
-/// Deletes the object that a person declares, and waits until it and the members' pods are gone.
+/// Deletes the ensemble's top-level object, and waits until it and the members' pods are gone.
 pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, stateful_sets: &[String]) -> Result<(), Halt> {
     if remains(run, object).await?.is_some() {
         guard::allows(run).await?;
@@ -48,13 +50,13 @@ pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, statefu
     }
 }
 
-/// Removes a finalizer for which nobody answers, before the deletion would wait for it.
+/// Removes a finalizer that no controller handles, before it can block the deletion.
 pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, finalizer: &str) -> Result<(), Halt> {
     let (cluster, namespace, uid) = (run.cluster()?, run.name.namespace.clone(), run.plan.uid.clone());
     guard::allows(run).await?;
     while let Err(error) = cluster.remove_finalizer(&namespace, object, &uid, finalizer).await {
         match error {
-            // Looked at again: its status is written often.
+            // Probably just a status update, so try again.
             WriteError::Conflict { .. } => {
                 run.in_time(Condition::FinalizerRemoved)?;
                 run.pause().await?;
@@ -65,7 +67,7 @@ pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, fina
     run.keep(vec![check(Condition::FinalizerRemoved, true, finalizer, run.services.clock.now())]).await
 }
 
-/// A StatefulSet that somebody made meanwhile under one of the names has the claim for its own member.
+/// Fails if one of the deleted StatefulSets has been recreated, because the claim then belongs to its member.
 pub(super) async fn refuse_another(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     for set in stateful_sets(run) {
@@ -84,7 +86,7 @@ fn stateful_sets(run: &Run<'_>) -> Vec<String> {
     run.plan.steps.iter().flat_map(sets).collect()
 }
 
-/// Deletes what this panel made beside the StatefulSet.
+/// Deletes the objects that Menagerie created alongside the StatefulSet.
 pub(super) async fn delete_beside(run: &mut Run<'_>, secret: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
@@ -103,7 +105,7 @@ async fn remains(run: &mut Run<'_>, object: &ObjectRef) -> Result<Option<Vec<Str
     run.answered(|| cluster.remains(&namespace, object, &uid)).await
 }
 
-/// What is left of the StatefulSets and their pods. A panel that has not read its cluster yet, or does not hear of it, cannot say that nothing is.
+/// Returns the StatefulSets and pods that still exist. Assumes that the StatefulSets do while the cluster is unreachable or not yet synced.
 fn still_there(run: &Run<'_>, stateful_sets: &[String]) -> Result<Vec<String>, Halt> {
     let cluster = run.cluster()?;
     if !cluster.state().ready || cluster.silent_since().is_some() {
@@ -112,7 +114,7 @@ fn still_there(run: &Run<'_>, stateful_sets: &[String]) -> Result<Vec<String>, H
     Ok(stateful_sets.iter().flat_map(|set| cluster.left_of(&run.name.namespace, set)).collect())
 }
 
-/// A finalizer that nobody takes off is named: a person has to know who answers for it.
+/// Builds the failure for a deletion that timed out. Names any stuck finalizers, so that the user can find the responsible controller.
 fn too_long(run: &Run<'_>, object: &ObjectRef, left: Option<Vec<String>>) -> Halt {
     match left {
         Some(finalizers) if !finalizers.is_empty() => {

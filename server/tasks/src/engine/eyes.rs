@@ -1,23 +1,23 @@
-//! Whether answers are fresh enough to take a member away on them: younger than the moment from which one looks, and than the last thing that anybody did
-//! to a pod.
+//! Checks that poll results are recent enough to justify removing a member. They must be newer than both the start of the check and the
+//! last pod change.
 
 use tokio::time::Instant;
 
 use super::{look::Look, run::Run};
 
-/// What was seen of the pods, and since when nothing about them has changed.
+/// The last observed state of the pods, and the time since which it has been unchanged.
 pub(super) struct Eyes {
     pods: Option<Vec<(String, Option<String>, bool)>>,
     since: Instant,
 }
 
 impl Eyes {
-    /// Looks from now on.
+    /// Starts a check that accepts only responses from now on.
     pub fn open() -> Self {
         Self { pods: None, since: Instant::now() }
     }
 
-    /// Whether every member that is counted on has said so since then.
+    /// Returns whether every serving member has confirmed its state since the check started and since the last pod change.
     pub fn are_fresh(&mut self, run: &Run<'_>, look: &Look) -> bool {
         let pod = |member: &menagerie_model::Member| {
             let facts = member.facts.as_ref();

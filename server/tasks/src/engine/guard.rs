@@ -1,5 +1,7 @@
-//! The guards of the plan, looked at again before every disruptive act, with fresh eyes: no answer counts that is older than the look, or than the last
-//! thing that anybody did to a pod. They change nothing; one that does not pass pauses the operation.
+//! Rechecks the plan's guards before every disruptive action.
+//!
+//! Only poll results newer than the start of the check and the last pod change count. Guards change nothing, and a failing guard pauses the
+//! operation.
 
 use std::time::Duration;
 
@@ -21,19 +23,18 @@ use super::{
 };
 use crate::committed;
 
-/// For so long a guard may fail without meaning it: answers come every second, and an election takes a few.
+/// How long a guard may fail before the operation pauses. Poll results arrive every second, and an election takes a few seconds.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// What was seen is acted on within this time, or looked at once more: the record may have to wait for Postgres.
+/// The age beyond which a snapshot is retaken instead of acted on. Saving the evidence may have to wait for Postgres.
 const STALE: Duration = Duration::from_secs(2);
 
-/// The member that is about to be taken away.
+/// The member that is about to be removed.
 #[derive(Clone, Copy)]
 pub(super) enum Target {
-    /// Nobody yet.
+    /// No member is being removed yet.
     Nobody,
-    /// This one.
     Member(MyId),
-    /// The first one of the plan, as things are at the look.
+    /// The plan's first member, according to the current snapshot.
     First,
 }
 
@@ -47,7 +48,7 @@ impl Target {
     }
 }
 
-/// Looks once more before anything is done.
+/// Rechecks the guards before the operation changes anything.
 pub(super) async fn check_again(run: &mut Run<'_>) -> Result<(), Halt> {
     let heals = scale::heals(run).filter(|_| restart::first(&run.plan).is_none());
     pass(run, heals.map_or(Target::First, Target::Member)).await
@@ -57,7 +58,7 @@ pub(super) async fn check_again(run: &mut Run<'_>) -> Result<(), Halt> {
 pub(super) async fn pass(run: &mut Run<'_>, target: Target) -> Result<(), Halt> {
     let mut until = Instant::now() + PATIENCE;
     if !matches!(target, Target::Nobody) {
-        // Who votes, and how much each counts, is what the margin is made of. Without an answer what was read before stands.
+        // The quorum margin depends on the voters and their weights. If no member responds, the last known configuration applies.
         committed::read(run.services, &run.name).await;
     }
     let mut eyes = Eyes::open();
@@ -76,7 +77,7 @@ pub(super) async fn pass(run: &mut Run<'_>, target: Target) -> Result<(), Halt> 
             if looked_at.elapsed() < STALE {
                 return Ok(());
             }
-            // The record had to wait, and what members said before it did is old.
+            // Saving the evidence was slow, so the earlier poll results are stale.
             eyes = Eyes::open();
         }
         if obstacle.as_ref().zip(look.as_ref()).is_some_and(|(fact, look)| will_pass(fact, look)) {
@@ -89,7 +90,7 @@ pub(super) async fn pass(run: &mut Run<'_>, target: Target) -> Result<(), Halt> 
     }
 }
 
-/// Looks once more whether the plan would still be allowed, where nothing is asked of the members: a deletion needs no quorum.
+/// Rechecks that the plan is still allowed, for steps that require nothing of the members. A deletion, for example, needs no quorum.
 pub(super) async fn allows(run: &mut Run<'_>) -> Result<(), Halt> {
     let until = Instant::now() + PATIENCE;
     loop {
@@ -104,13 +105,16 @@ pub(super) async fn allows(run: &mut Run<'_>) -> Result<(), Halt> {
     }
 }
 
-/// A voter whose pod is being replaced cannot be back before the next one has started: somebody drains its node.
+/// Returns whether the blocker is a voter whose pod is being replaced, as in a node drain. It can't be back before the new pod has started.
 fn will_pass(fact: &GuardFact, look: &Look) -> bool {
     matches!(fact, GuardFact::VoterDown { myid, .. } if look.member(*myid).is_some_and(margin::is_being_replaced))
 }
 
-/// The first guard in the way: those of the plan; that the quorum stays with those who remain, unless the plan said that it goes; and, unless a member
-/// that does not serve is the very target, that the leader counts every voter as synced.
+/// Returns the first of these guards that fails:
+///
+/// 1. The plan's own guards.
+/// 2. The remaining members keep the quorum, unless the plan announced its loss.
+/// 3. The leader counts every voter as synced, unless the target itself isn't serving.
 fn obstacle(run: &Run<'_>, look: &Look, target: Option<MyId>) -> Option<GuardFact> {
     let fact = run.services.obstacle(&look.status, &look.observed, &run.plan.intent);
     if fact.is_some() {

@@ -1,26 +1,26 @@
-//! Why the work on an operation stops, here or for good.
+//! The reasons why work on an operation stops, temporarily or for good.
 
 use std::fmt;
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::operation::Trouble;
 
-/// Why the work stops.
+/// The reason why the engine stops working on an operation.
 #[derive(Debug)]
 pub(super) enum Halt {
-    /// Every step has its evidence.
+    /// Every step has completed.
     Succeeded,
-    /// A person ended it.
+    /// A user aborted the operation.
     Aborted,
-    /// A person paused it.
+    /// A user paused the operation.
     Paused,
-    /// A guard no longer passes: stopped until a person goes on.
+    /// A guard no longer passes. The operation is paused until a user continues it.
     Guarded(Trouble),
-    /// A step could not be done.
+    /// A step failed.
     Failed(Trouble),
-    /// The panel stops; the next engine goes on.
+    /// This replica is shutting down. The next engine resumes the operation.
     Stopping,
-    /// Another engine may hold it.
+    /// Another engine may hold the lease.
     LeaseLost,
 }
 
@@ -38,7 +38,7 @@ impl fmt::Display for Halt {
     }
 }
 
-/// What a write's answer means for the step, once asking again makes no sense. The sentence stays Kubernetes' own.
+/// Converts a write error that won't be retried into a step failure, preserving the message from Kubernetes.
 impl From<WriteError> for Halt {
     fn from(error: WriteError) -> Self {
         Halt::Failed(match error {

@@ -1,5 +1,7 @@
-//! That nobody holds less after a pod was replaced than before. What is held is noted in the record before the first pod goes, so that the next
-//! engine has it, too; from then on every look compares. A leader never goes back: a lower zxid means that writes are gone.
+//! Detects data loss across a pod replacement.
+//!
+//! A watermark is stored before the first pod is removed, so that the next engine has it too. Every later snapshot is compared with it. A
+//! leader's zxid never decreases, so a lower one means that writes were lost.
 
 use menagerie_model::{
     Member, MyId, Zxid,
@@ -17,18 +19,18 @@ use super::{
     run::{RETRY, Run},
 };
 
-/// While a lone member has served for no longer than this no session can have ended for want of its client: it holds what its disk held.
+/// For this long after a single voter starts serving, no session can have expired, so it has exactly the znodes that were on its disk.
 const JUST_BACK_MS: i64 = 3_000;
-/// Among so many of the newest operations a stop is looked for: only failed starts come after it.
+/// How many recent operations are searched for the last stop. Only failed starts can follow it.
 const RECENT: u32 = 50;
 
-/// Looks once more before anything is done, and notes what the ensemble holds.
+/// Rechecks the guards before the operation changes anything, and records the watermark.
 pub(super) async fn check_again(run: &mut Run<'_>) -> Result<(), Halt> {
     guard::check_again(run).await?;
     note(run, None).await
 }
 
-/// Notes what the leader holds, and the member that is about to go, unless an engine before this one has.
+/// Records the watermark from the leader and the member about to be removed, unless a previous engine already has.
 pub(super) async fn note(run: &mut Run<'_>, myid: Option<MyId>) -> Result<(), Halt> {
     if run.progress.steps[run.at].held.is_some() {
         return Ok(());
@@ -40,9 +42,9 @@ pub(super) async fn note(run: &mut Run<'_>, myid: Option<MyId>) -> Result<(), Ha
     Ok(())
 }
 
-/// Notes what the ensemble held when it was stopped, so that less after its start is a loss, too. Without a record of it nothing is compared.
+/// Loads the watermark from when the ensemble was stopped, to detect data loss after its start. Without one, nothing is compared.
 ///
-/// A failed query is tried again. An unreadable record counts as none, because the ensemble could otherwise never be started.
+/// A failed query is retried. An unreadable record counts as none, because the ensemble could otherwise never be started.
 pub(super) async fn recall(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.progress.steps[run.at].held.is_some() {
         return Ok(());
@@ -71,27 +73,30 @@ async fn held_at_stop(run: &Run<'_>) -> menagerie_store::Result<Option<Held>> {
     Ok(stop.and_then(|stop| stop.steps.iter().filter_map(|record| record.held).max_by_key(|held| held.zxid)))
 }
 
-/// The member that came back has at least what was noted.
+/// Checks that the restarted member has reached the watermark.
 pub(super) fn kept(look: &Look, member: &Member, before: Held) -> Check {
     let now = serving(member);
     let evidence = now.map_or_else(|| "–".to_owned(), |now| format!("{}, before {}", now.zxid, before.zxid));
     check(Condition::DataKept, now.is_some_and(|now| now.zxid >= before.zxid), evidence, look.at)
 }
 
-/// Followers show the zxid of the last write, and a leader without one that of its election: only of a lone member both count.
+/// Returns the zxid of the last write, and the znode count.
+///
+/// Followers report the last write, but a leader with no write in its epoch reports the zxid of its election. That zxid counts only for a
+/// single voter.
 fn held(look: &Look, myid: Option<MyId>) -> Option<Held> {
     let leader = look.leader().and_then(serving);
     let own = myid.and_then(|myid| look.member(myid)).and_then(serving);
     let is_alone = look.voters().0 == 1;
     let written = |srvr: &&Srvr| is_alone || srvr.zxid.counter() > 0;
-    // The leader's own word goes first: another member's answer may be younger, and the leader would seem to have gone back.
+    // Prefer the leader's zxid. Another member's response may be newer, and the leader would then appear to have lost writes.
     let zxid = [leader, own].into_iter().flatten().find(written).map(|srvr| srvr.zxid);
     let znodes = leader.or(own)?.znodes;
     Some(Held { zxid: zxid.unwrap_or(Zxid(0)), znodes })
 }
 
 impl Run<'_> {
-    /// Ends the operation where the ensemble holds less than it did when the operation began, or when one of its members went.
+    /// Fails the operation if the ensemble has less data than when the operation began, or when one of its members was removed.
     pub(super) fn notice_loss(&self, look: &Look) -> Result<(), Halt> {
         let noted = self.progress.steps.iter().filter_map(|record| record.held).max_by_key(|held| held.zxid);
         noted.and_then(|before| loss(look, before)).map_or(Ok(()), |trouble| Err(Halt::Failed(trouble)))

@@ -1,4 +1,4 @@
-//! Holding on to an operation: a heartbeat that runs beside the work. It never works itself; it only says when the lease is gone.
+//! Renews an operation's lease in Postgres while the operation runs, and signals when the lease is lost.
 
 use std::time::Duration;
 
@@ -8,13 +8,14 @@ use menagerie_store::Lease;
 use tokio::time::{Instant, sleep};
 use tracing::warn;
 
-/// How long a lease lasts without a sign of life.
+/// Returns how long a lease lasts without renewal.
 pub(super) fn lease_for(services: &Services) -> Duration {
     Duration::from_secs(u64::from(services.config.operation.lease_s))
 }
 
-/// Renews the lease three times in its length, and returns once it is lost: taken by another engine, or run out while Postgres was away. It
-/// counts by the monotonic clock and gives up early, so that it stops before another engine may begin.
+/// Renews the lease three times per lease duration. Returns once another engine has taken it, or it has expired during a Postgres outage.
+///
+/// Uses the monotonic clock and gives up early, so that this engine stops before another may start.
 pub(super) async fn lost(services: &Services, holder: &str, id: &OperationId) {
     let lease_for = lease_for(services);
     let margin = lease_for / 5;

@@ -1,4 +1,4 @@
-//! One look at the ensemble as it is in memory: its objects by the watch, its members by their last answers.
+//! A snapshot of an ensemble's in-memory state: its objects from the watch, and its members from their latest polls.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use menagerie_model::{
 };
 use menagerie_service::Services;
 
-/// What was seen.
+/// An ensemble's state at one moment.
 pub(super) struct Look {
     pub status: Arc<EnsembleStatus>,
     pub observed: Arc<ObservedEnsemble>,
@@ -20,30 +20,28 @@ pub(super) struct Look {
 }
 
 impl Look {
-    /// What is known now; `None` where there is no such ensemble in memory.
+    /// Takes a snapshot. Returns `None` if the ensemble isn't in memory.
     pub fn take(services: &Services, name: &menagerie_model::EnsembleName) -> Option<Self> {
         let row = services.present.board.find(name)?;
         let observed = services.present.observed(name)?;
         Some(Self { status: row.status, observed, at: services.clock.now() })
     }
 
-    /// The member with this id.
     pub fn member(&self, myid: MyId) -> Option<&Member> {
         self.status.members.iter().find(|member| member.myid == myid)
     }
 
-    /// The pod of that name.
     pub fn pod(&self, pod: &str) -> Option<&PodFacts> {
         self.status.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_ref())
     }
 
-    /// The one leader; none while two say they lead.
+    /// Returns the leader, or `None` if there is none or two members claim to lead.
     pub fn leader(&self) -> Option<&Member> {
         let two = self.status.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
         self.status.leader.filter(|_| !two).and_then(|index| self.status.members.get(usize::from(index)))
     }
 
-    /// What the leader counts, where it lets itself be asked: nothing that it said before it led, or before another voter changed.
+    /// Returns the leader's follower counts. They are stale if they predate the last state change of any voter, including the leader.
     pub fn leader_counts(&self) -> Counts<'_> {
         let voters = self.status.members.iter().filter(|member| member.votes());
         let changed_at = voters.filter_map(|voter| voter.since).max();
@@ -54,23 +52,22 @@ impl Look {
         }
     }
 
-    /// Voters, and how many of them serve.
+    /// Returns the number of voters, and how many of them are serving.
     pub fn voters(&self) -> (u16, u16) {
         (self.status.quorum.voters, self.status.quorum.serving)
     }
 }
 
-/// What the leader says about its followers.
+/// The leader's report on its followers.
 pub(super) enum Counts<'a> {
-    /// This.
     Told(&'a Mntr),
-    /// It said something, before the latest change.
+    /// The report predates the latest state change.
     Old,
-    /// It may not be asked, or nobody leads.
+    /// There is no leader, or it can't be queried.
     Untold,
 }
 
-/// The answer of a member that serves now.
+/// Returns the member's `srvr` response if it is currently serving.
 pub(super) fn serving(member: &Member) -> Option<&Srvr> {
     member.srvr.as_ref().filter(|_| member.state.serves()).map(|seen| &seen.value)
 }

@@ -1,4 +1,4 @@
-//! What may not happen while an operation waits: the ensemble vanishes, or another voter is lost. Nothing is changed here.
+//! Detects that the ensemble has disappeared, or another voter is lost, while an operation waits. Changes nothing.
 
 use std::time::Duration;
 
@@ -13,42 +13,43 @@ use tokio::time::Instant;
 
 use super::{halt::Halt, look::Look, run::Run};
 
-/// A voter that shows no sign of coming back for longer than this is lost.
+/// How long a voter may show no sign of recovery before it counts as lost.
 const LOST_AFTER: Duration = Duration::from_secs(20);
-/// One whose pod is being replaced, or that looks for the leader or copies its data, may come back by itself, and nobody knows how long that takes: it has
-/// all the time of the step but this.
+/// How long before the step's deadline a recovering voter counts as lost.
+///
+/// A voter whose pod is being replaced, or that is looking for the leader or syncing, may recover by itself in an unknown time. So it gets
+/// nearly the whole step.
 const BEFORE_THE_END: Duration = Duration::from_secs(5);
-/// A watch that was just opened may not have told everything yet.
+/// How long the ensemble may be missing. A newly opened watch may not have delivered everything yet.
 const GONE_AFTER: Duration = Duration::from_secs(10);
 
-/// Voters that a step may find not serving.
+/// The voters that may be down during a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Spared {
-    /// None of them.
     Nobody,
-    /// The one that the step takes away.
+    /// The voter that the step acts on.
     One(MyId),
-    /// Any one at a time, as its operator goes about it.
+    /// Any one voter at a time, in the operator's order.
     AnyOne,
-    /// All: the ensemble is being made, stopped or started, or restarted by somebody else, or it stops while one member restarts.
+    /// All voters: the ensemble is being created, stopped, started or restarted by its owner, or it loses its quorum while one member
+    /// restarts.
     Everybody,
 }
 
 impl Spared {
-    /// Whom a step takes away.
     pub const fn by(step: &Step) -> Self {
         match step {
-            // From one voter two join, of which either may be counted before it serves.
+            // When two members join a single voter, either may count as a voter before it serves.
             Step::WriteObjects { .. } | Step::AwaitServing { .. } | Step::GrowByOwner { members: ..=3, .. } => Spared::Everybody,
             Step::StopAll { .. } | Step::StartAll { .. } => Spared::Everybody,
             Step::StartMember { myid, .. } => Spared::One(*myid),
-            // Only what does not serve is touched.
+            // These steps only touch members that aren't serving.
             Step::PutTemplateBack { .. } | Step::PutSettingsBack { .. } | Step::ReplacePods { .. } => Spared::Everybody,
             Step::ReplaceMember { lost } => Spared::One(lost.myid),
             Step::RestartMember { myid, .. } | Step::GrowByOwner { myid, .. } | Step::ShrinkByOwner { myid, .. } => Spared::One(*myid),
             Step::PutImageBack { .. } | Step::ClearUpgrade { .. } | Step::AwaitRollout { .. } => Spared::AnyOne,
             Step::AwaitPods { .. } | Step::WritePodTemplate { .. } => Spared::AnyOne,
-            // Nobody holds it back any more: to stop watching would help no voter.
+            // The restart can't be held back any more, so pausing would protect no voter.
             Step::TriggerRestart { .. } | Step::AwaitRestart { .. } => Spared::Everybody,
             _ => Spared::Nobody,
         }
@@ -56,7 +57,7 @@ impl Spared {
 }
 
 impl Run<'_> {
-    /// An ensemble that is to be changed and is not there for a while, by a watch that works, is gone.
+    /// Fails the operation if the ensemble has been missing for `GONE_AFTER` although the watch is working.
     pub fn notice_absence(&mut self, is_there: bool) -> Result<(), Halt> {
         let cluster = self.services.clusters.find(&self.name.cluster);
         let knows = cluster.is_some_and(|cluster| cluster.state().ready && cluster.silent_since().is_none());
@@ -68,17 +69,18 @@ impl Run<'_> {
         if since.elapsed() >= GONE_AFTER { Err(Halt::Failed(Trouble::EnsembleGone)) } else { Ok(()) }
     }
 
-    /// How many voters the plan drew as out during this step, besides the one that it takes away: whoever confirmed it saw them.
+    /// Returns how many voters the plan shows as down during this step, apart from the step's target. The user who confirmed the plan saw
+    /// them.
     pub fn known_out(&self) -> u16 {
         let Some(planned) = self.plan.steps.get(self.at) else { return 0 };
         let quorum = planned.during.quorum();
         (quorum.voters - quorum.serving).saturating_sub(u16::from(matches!(Spared::by(&planned.step), Spared::One(_))))
     }
 
-    /// Another voter that is lost and does not come back by itself: nothing more is done until a person has looked.
+    /// Pauses the operation for a user to investigate if another voter is down and isn't recovering.
     pub fn watch_the_margin(&mut self, look: &Look) -> Result<(), Halt> {
         let step = &self.progress.steps[self.at].step;
-        // Without a quorum nobody serves: so it was said, and confirmed.
+        // Without a quorum no member serves. The plan announced that, and the user confirmed it.
         let stops =
             matches!(step, Step::RestartMember { myid, .. } if look.member(*myid).is_some_and(|member| self.plan.stops_for(member)));
         let spared = if stops { Spared::Everybody } else { Spared::by(step) };
@@ -102,13 +104,13 @@ impl Run<'_> {
     }
 }
 
-/// Whether its pod is ending, or the next one is being set up or starts, as after a drain.
+/// Returns whether the member's pod is terminating, or its replacement is pending or starting, as after a drain.
 pub(super) fn is_being_replaced(member: &Member) -> bool {
     let is_in_between = |pod: &PodFacts| pod.terminating || pod.phase == "Pending" && pod.reason.is_none();
     member.state == MemberState::Starting || member.facts.as_ref().is_some_and(is_in_between)
 }
 
-/// Whether a voter that is out is no longer waited for. `since` keeps when its last sign of coming back ended.
+/// Returns whether to stop waiting for a voter that is down. `since` tracks when it stopped showing signs of recovery.
 fn is_given_up(member: &Member, since: &mut Option<Instant>, deadline: Instant, now: Instant) -> bool {
     let is_coming = is_being_replaced(member) || member.state == MemberState::NotServing;
     *since = if is_coming { None } else { since.or(Some(now)) };
@@ -121,7 +123,7 @@ mod tests {
 
     use super::{super::conditions::tests::look, *};
 
-    /// The second at which a voter is given up that goes through these states, each for so many seconds, in a step of 300 s.
+    /// Returns the second of a 300 s step at which the wait for a voter ends. Each phase starts with its duration in seconds.
     fn given_up_after(story: &[(u64, MemberState, &PodFacts)]) -> Option<u64> {
         let (member, began, mut since) = (look().status.members[2].clone(), Instant::now(), None);
         let seconds = story.iter().flat_map(|(seconds, state, pod)| (0..*seconds).map(move |_| (*state, Some((*pod).clone()))));

@@ -1,12 +1,12 @@
-//! How long the ensemble was without a leader while the operation ran, and how often it changed its leader: measured by the probes, added to
-//! what an engine before this one had measured.
+//! Tracks the longest leaderless period and the number of elections during an operation. Combines the probes' measurements with those of
+//! previous engines.
 
 use menagerie_core::clock::Clock;
 use menagerie_model::{EnsembleName, Operation, Timestamp};
 use menagerie_state::Present;
 use menagerie_store::Progress;
 
-/// What was measured before, and since when this engine measures.
+/// The measurements of previous engines, and the time at which this engine started measuring.
 pub(super) struct Leaders {
     name: EnsembleName,
     since: Timestamp,
@@ -15,7 +15,7 @@ pub(super) struct Leaders {
 }
 
 impl Leaders {
-    /// Goes on from the record.
+    /// Continues from the operation's stored measurements.
     pub fn from(operation: &Operation, since: Timestamp) -> Self {
         Self {
             name: operation.row.ensemble.clone(),
@@ -25,7 +25,7 @@ impl Leaders {
         }
     }
 
-    /// Writes the present figures into the record.
+    /// Writes the current measurements to `progress`.
     pub fn tell(&self, present: &Present, clock: Clock, progress: &mut Progress) {
         let seen = present.leaders.since(&self.name, self.since, clock.now());
         progress.longest_leaderless_ms = self.longest_before_ms.max(Some(seen.longest_ms));

@@ -1,6 +1,8 @@
-//! Changing the pod template: it is written once, and only over the values that were there when it was planned. Whether a pod has the new values is
-//! read from the pod. In our own layout each member is restarted by a step of its own (`restart`); where whoever runs the ensemble replaces the
-//! pods, they are watched (`await_pods`).
+//! Changes the pod template.
+//!
+//! The template is written once, and only over the values that the plan saw. Each pod is then read to see whether it has the new values.
+//! With Menagerie's layout, each member is restarted in its own step (`restart`). If the owner replaces the pods, `await_pods` watches
+//! them.
 
 mod own;
 mod rollout;
@@ -22,10 +24,10 @@ use super::{
     served,
 };
 
-/// Times that a write may meet a change of the object that is not one of these fields: its status is written often.
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the changed fields.
 const TRIES: usize = 8;
 
-/// Writes the template of the plan, and waits until pods are made by it: one that is deleted before that comes back with the old one.
+/// Writes the planned template and waits until new pods would use it. A pod deleted earlier would come back with the old template.
 pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
     let changes = changes(run);
     served::note(run).await?;
@@ -42,7 +44,7 @@ pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), H
     }
 }
 
-/// Writes it unless it stands there already, after the guards have passed once more.
+/// Rechecks the guards and writes the changes, unless they are already applied.
 async fn tell(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let conflict = || Halt::Failed(Trouble::Conflict { object: object.title() });
@@ -52,7 +54,7 @@ async fn tell(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> R
         if all_in(changes, &seen.values) {
             return Ok(());
         }
-        // Somebody else's value is not written over: who confirmed the plan has not seen it.
+        // Don't overwrite a concurrent change: the user who confirmed the plan hasn't seen it.
         if changes.iter().any(|change| !change.is_in(&seen.values) && !change.is_untouched(&seen.values)) {
             return Err(conflict());
         }
@@ -63,7 +65,7 @@ async fn tell(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> R
         }
         match cluster.write_pod_template(&namespace, object, &seen, changes, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a change of these fields is one that matters.
+            // Read the object again: the conflict matters only if these fields changed.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -74,11 +76,11 @@ async fn tell(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> R
 async fn read(run: &mut Run<'_>, object: &PodObject) -> Result<SeenPodTemplate, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let seen = run.answered(|| cluster.pod_template(&namespace, object)).await?;
-    // An object that was made anew under the name is another ensemble's.
+    // An object recreated under the same name belongs to a different ensemble.
     seen.filter(|seen| seen.uid == run.plan.uid).ok_or(Halt::Failed(Trouble::EnsembleGone))
 }
 
-/// What a pod has itself; `None` where there is none of this uid.
+/// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.
 async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     run.answered(|| cluster.pod_values(&namespace, object, (pod, uid))).await
@@ -91,7 +93,7 @@ fn changes(run: &Run<'_>) -> Vec<PodChange> {
     }
 }
 
-/// Where the template stands that this operation changes, if the panel itself restarts the members for it.
+/// Returns the object that holds the changed template, if Menagerie restarts the members itself.
 fn own_object(run: &Run<'_>) -> Option<PodObject> {
     let written = run.plan.steps.iter().find_map(|planned| match &planned.step {
         menagerie_model::plan::Step::WritePodTemplate { object } => Some(object.clone()),
@@ -104,7 +106,7 @@ fn all_in(changes: &[PodChange], values: &PodValues) -> bool {
     changes.iter().all(|change| change.is_in(values))
 }
 
-/// The fields as they are found, each on one line.
+/// Formats the current values of the changed fields on one line.
 fn figures(changes: &[PodChange], values: &PodValues) -> String {
     let figure = |change: &PodChange| {
         let value = values.get(&change.key).map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));

@@ -1,16 +1,17 @@
-//! Bringing pravega's operator back after an upgrade that came to nothing: the image before is written back, and its status is put right. Then its
-//! StatefulSet has to name that image again, which it does within one of the operator's passes. Replacing the pod that cannot start is a step of its
-//! own (`restart`).
+//! Recovers the pravega operator from a failed upgrade by restoring the previous image and resetting its status.
+//!
+//! The StatefulSet then names that image again within one reconciliation. Replacing the pod that can't start is a separate step
+//! (`restart`).
 
 use menagerie_kubernetes::{ImagePlace, WriteError};
 use menagerie_model::operation::{Condition, Trouble};
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
-/// Times that a write may meet a change of the object that is not one of its own: its status is written often.
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
 const TRIES: usize = 8;
 
-/// Writes the image, unless it stands there already.
+/// Writes the image, unless it is already set.
 pub(super) async fn put_image_back(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let name = object(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
@@ -28,7 +29,7 @@ pub(super) async fn put_image_back(run: &mut Run<'_>, image: &str) -> Result<(),
             continue;
         }
         match cluster.set_image(&namespace, &place, (image, ""), &seen.resource_version, false).await {
-            // Looked at again: what counts is what stands there.
+            // Either way, read the object again to see which image it has.
             Ok(()) | Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -36,7 +37,7 @@ pub(super) async fn put_image_back(run: &mut Run<'_>, image: &str) -> Result<(),
     Err(Halt::Failed(Trouble::Conflict { object: place.object() }))
 }
 
-/// Puts its status right, as often as it is wrong, and waits until its StatefulSet names the image.
+/// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let name = object(run).await?;
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
@@ -46,7 +47,7 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
         if seen.hangs {
             guard::allows(run).await?;
             match cluster.clear_upgrade(&namespace, &name, &seen, false).await {
-                // The operator writes its status while it looks at the image; then it is put right once more.
+                // The operator writes its status while it checks the image. The next pass then resets it again.
                 Ok(()) | Err(WriteError::Conflict { .. }) => {}
                 Err(error) => run.later(error).await?,
             }
@@ -64,7 +65,7 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
     }
 }
 
-/// The name of the operator's object, as last seen.
+/// Returns the name of the operator's object, as last observed.
 async fn object(run: &mut Run<'_>) -> Result<String, Halt> {
     loop {
         if let Some(look) = run.look().await? {

@@ -1,5 +1,7 @@
-//! Replacing a member that is lost: what is left of it is taken away, its claim first, so that the new pod cannot have it, and then its pod. The new,
-//! empty member is filled by the others, and has to show what a restarted one shows.
+//! Replaces a lost member.
+//!
+//! Deletes its claim first, so that the new pod can't reuse it, and then its pod. The new, empty member syncs from the others and must pass
+//! the same checks as a restarted one.
 
 use menagerie_model::{
     Member, MyId, Zxid,
@@ -17,7 +19,7 @@ use super::{
     run::Run,
 };
 
-/// Takes away what is left of it, as it was planned and nothing that came after, and waits until its successor serves like the others.
+/// Deletes the planned claims and pod, but no newer ones, and waits until the replacement is serving like the others.
 pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     if is_there(run, lost).await? {
         guard::pass(run, Target::Member(lost.myid)).await?;
@@ -40,13 +42,14 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
     .await
 }
 
-/// How many have a vote at the end where an operator gives them: the replaced member as well, whether or not its predecessor had come so far, and others that were on their
-/// way.
+/// Returns the number of voters to expect if an operator promotes the members.
+///
+/// It includes the replacement, whether or not its predecessor had a vote yet, and any other members that were joining.
 fn promoted(planned: u16, now: u16, has_vote: bool) -> u16 {
     planned.max(if has_vote { now } else { now + 1 })
 }
 
-/// Whether the planned claim or the planned pod is still there.
+/// Returns whether a planned claim or the planned pod still exists.
 async fn is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
     let has_pod = loop {
         match run.look().await? {
@@ -71,7 +74,8 @@ async fn claim_is_there(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Ha
     Ok(false)
 }
 
-/// Members of our own bundle with an empty volume join the others only where it is noted that these have served; a leader with a quorum serves now.
+/// Marks an ensemble with Menagerie's layout as formed, because only then does a member with an empty volume join the others. Call it while
+/// a quorum is serving.
 pub(super) async fn fill_the_empty(run: &mut Run<'_>) -> Result<(), Halt> {
     let Some(look) = run.look().await? else { return Ok(()) };
     if (look.status.driver, look.status.layout) != (DriverKind::StatefulSet, Layout::Menagerie) {
@@ -87,12 +91,12 @@ async fn take_away(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
         run.answered(|| cluster.delete_claim(&namespace, &claim.name, &claim.uid)).await?;
     }
     let Some(uid) = &lost.uid else { return Ok(()) };
-    // A node that is back by now ends the pod itself.
+    // A node that has recovered terminates the pod itself.
     let now = lost.node.as_deref().is_some_and(|node| cluster.node_is_lost(node) == Some(true));
     run.answered(|| cluster.end_pod(&namespace, &lost.pod, uid, now)).await.map(drop)
 }
 
-/// Waits until the planned claim and the planned pod are gone. A new pod cannot be made before the claim of the old one is.
+/// Waits until the planned claims and pod are gone. The new pod can't be created while the old claim exists.
 async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     loop {
         let has_claim = claim_is_there(run, lost).await?;

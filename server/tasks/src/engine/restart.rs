@@ -1,5 +1,6 @@
-//! Restarting one member: its pod is deleted once, by uid, and the six conditions (`conditions`) are waited for, and that it holds no less than before. The member that
-//! leads when its turn comes goes last, whoever led when the plan was made.
+//! Restarts one member: removes its pod once, by UID, then waits for the restart checks (`conditions`) and verifies that no data was lost.
+//!
+//! The current leader always goes last, regardless of which member led at planning time.
 
 use menagerie_model::{
     MyId, Zxid,
@@ -19,7 +20,7 @@ use super::{
     served, upgrade,
 };
 
-/// Puts the restart of the present leader behind all others that have not begun.
+/// Moves the current leader's restart after all other pending restarts.
 pub(super) fn put_leader_last(run: &mut Run<'_>) {
     if !matches!(run.progress.steps[run.at].step, Step::RestartMember { .. }) {
         return;
@@ -30,7 +31,7 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
     }
 }
 
-/// Deletes the pod, if it is still the one that was planned, and waits until its successor serves like the others.
+/// Removes the pod if it is still the planned one, and waits until its replacement is serving like the others.
 pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
     if pods::has_all_already(run, pod, uid).await? {
         return pods::left_alone(run, myid).await;
@@ -62,8 +63,10 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
     pods::read_the_new_one(run, pod).await
 }
 
-/// The uid of the pod that has to go: a pod with the planned uid has not been restarted; another one has, by this operation before a crash or by
-/// somebody else, unless it does not run the image that this operation brings.
+/// Returns the pod's UID if it still needs a restart.
+///
+/// A pod with another UID than planned has already been restarted, externally or by this operation before a crash. It needs another restart
+/// only if it doesn't run the upgrade's image.
 async fn still_to_go(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
     loop {
         if let Some(look) = run.look().await? {
@@ -74,7 +77,7 @@ async fn still_to_go(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<S
     }
 }
 
-/// The leader's zxid at the first look that finds the new pod's server serving.
+/// Returns the leader's zxid once the new pod is serving. Callers keep the first value as the zxid that the member must reach.
 pub(super) fn came_up(look: &Look, myid: MyId, old_uid: &str) -> Option<Zxid> {
     let member = look.member(myid)?;
     let is_new = member.facts.as_ref().is_some_and(|facts| facts.uid != old_uid);

@@ -1,5 +1,6 @@
-//! Watching an operator replace the pods by those of another image: by the pods and by what their servers answer, and never by its own status,
-//! which lags and lists pods as ready that do not run. Nothing is written here.
+//! Watches an operator roll out a new image. Writes nothing.
+//!
+//! Progress is judged by the pods and their servers' responses. The operator's status lags, and lists pods as ready that aren't running.
 
 use menagerie_model::{
     Member,
@@ -16,8 +17,8 @@ use super::{
     upgrade::is_the_same,
 };
 
-/// Waits until every pod is one of the new image and answers the new version, and the operator says so, too.
-/// Each member has as long as a step has.
+/// Waits until every pod runs the new image and reports the new version, and the operator has caught up. Each member gets a full step
+/// timeout.
 pub(super) async fn await_rollout(run: &mut Run<'_>, version: &str) -> Result<(), Halt> {
     let Intent::Upgrade { image, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(Trouble::EnsembleGone)) };
     let (voters, members) = (run.plan.now.voters.len() as u16, run.plan.now.voters.len() + run.plan.now.observers.len());

@@ -1,4 +1,4 @@
-//! One operation, step after step. Between two steps it asks what people want; before and after each it keeps the record.
+//! Runs one operation step by step. Saves the progress before and after each step, and handles pause and abort requests between steps.
 
 use std::{sync::Arc, time::Duration};
 
@@ -19,41 +19,39 @@ use super::{
     stop, trigger, upgrade, votes,
 };
 
-/// Between two tries to reach Postgres. The heartbeat decides when it has been away for too long.
+/// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
 pub(super) const RETRY: Duration = Duration::from_secs(1);
 
 const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
-/// An operation under way.
+/// A running operation.
 pub(super) struct Run<'a> {
     pub services: &'a Services,
     pub name: EnsembleName,
     pub plan: Plan,
     pub stop: &'a CancellationToken,
     pub progress: Progress,
-    /// The step under way.
+    /// The index of the current step.
     pub at: usize,
-    /// When the step under way must be done.
+    /// The deadline of the current step.
     pub deadline: Instant,
-    /// Since when the ensemble is not in memory, and since when a voter that should serve does not.
+    /// The time since which the ensemble has been missing from memory. `lost_since` is the same for a voter that should be serving.
     pub absent_since: Option<Instant>,
     pub lost_since: Option<Instant>,
-    /// For how long a member may be cut off before ZooKeeper notices, once that was read.
+    /// How long a member can be partitioned before ZooKeeper notices; `None` until it has been read.
     pub notices_after_s: Option<u16>,
-    /// Since when a new pod waits for a node.
+    /// The time since which a new pod has been waiting for a node.
     pub unplaced_since: Option<Timestamp>,
     pub holder: &'a str,
     pub id: OperationId,
-    /// Who asked for it, and when.
     pub asked_by: String,
     pub asked_at: Timestamp,
     leaders: Leaders,
-    /// When it last asked whether somebody wants to abort.
     abort_checked_at: Instant,
 }
 
 impl<'a> Run<'a> {
-    /// Takes up an operation where its record stands.
+    /// Resumes an operation from its stored progress.
     pub fn new(services: &'a Services, holder: &'a str, operation: Operation, stop: &'a CancellationToken) -> Self {
         let leaders = Leaders::from(&operation, services.clock.now());
         let made = operation.steps.iter().find_map(|record| record.made.clone());
@@ -82,7 +80,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Does what is left, and records how it ends.
+    /// Runs the remaining steps and records the outcome.
     pub async fn finish(&mut self) -> Halt {
         let halt = self.steps().await;
         if !matches!(halt, Halt::Stopping | Halt::LeaseLost) {
@@ -112,7 +110,7 @@ impl<'a> Run<'a> {
         Halt::Succeeded
     }
 
-    /// What people ask for is carried out here, unless the ensemble would be left resting at two voters.
+    /// Saves the progress and honours a pause or abort request, unless that would leave the ensemble with two voters.
     async fn between(&mut self) -> Result<(), Halt> {
         let wish = self.save().await?;
         let may_rest = self.at == 0 || self.plan.may_rest_after(self.at - 1);
@@ -123,9 +121,9 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Ends a step that only waits for members, if somebody aborted. That leaves the ensemble as the step's timeout would.
+    /// Ends a step that is only waiting for members, if an abort was requested. That leaves the ensemble as the step's timeout would.
     ///
-    /// A wait for an operator's rollout goes on: the operator would, and the next operation must not begin beside it.
+    /// A wait for an operator's rollout continues, because the operator would continue too, and the next operation must not overlap it.
     pub async fn check_abort(&mut self) -> Result<(), Halt> {
         let record = &self.progress.steps[self.at];
         let waits_for_members = matches!(
@@ -195,29 +193,30 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// The Kubernetes cluster of the ensemble; one that was taken out of the configuration is as good as gone.
+    /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
         self.services.clusters.find(&self.name.cluster).cloned().ok_or(Halt::Failed(Trouble::EnsembleGone))
     }
 
-    /// The ensemble is the object with this uid, from now on and for every engine after this one.
+    /// Records the UID of the created ensemble, for this engine and any later one.
     pub fn made(&mut self, uid: String) {
         self.progress.steps[self.at].made = Some(uid.clone());
         self.plan.uid = uid;
     }
 
-    /// The step, or the member that it has come to, has its whole time again.
+    /// Restarts the timeout, for a step or for the next member within it.
     pub fn renew_deadline(&mut self) {
         self.deadline = Instant::now() + Duration::from_secs(u64::from(self.services.config.operation.step_timeout_s));
     }
 
-    /// Fails the step when its time is over.
+    /// Fails the step if its deadline has passed.
     pub fn in_time(&self, condition: Condition) -> Result<(), Halt> {
         let after_s = self.services.config.operation.step_timeout_s;
         if Instant::now() < self.deadline { Ok(()) } else { Err(Halt::Failed(Trouble::TimedOut { condition, after_s })) }
     }
 
-    /// Keeps what is known so far, and says what people ask for. Waits while Postgres is away: nothing is done without a record.
+    /// Saves the progress and returns any pending control request. Waits while Postgres is unavailable, because nothing may be done without
+    /// a record.
     pub async fn save(&mut self) -> Result<Option<OperationWish>, Halt> {
         self.leaders.tell(&self.services.present, self.services.clock, &mut self.progress);
         loop {

@@ -1,5 +1,5 @@
-//! Starting and stopping members by `spec.replicas`, and removing the volumes of those that are gone. Votes are given and taken elsewhere:
-//! nothing here takes away a member that votes.
+//! Starts and stops members through `spec.replicas`, and deletes the volumes of removed members. Never stops a member that still votes;
+//! `votes` changes the voters.
 
 mod volume;
 
@@ -22,12 +22,12 @@ use super::{
     votes,
 };
 
-/// Times that a write of `spec.replicas` may meet a change of the object that is not one of its spec: status is written often while pods
-/// come and go.
+/// The limit on attempts to write `spec.replicas`. While pods come and go, status updates cause conflicts that are unrelated to the spec.
 const TRIES: usize = 8;
 
-/// Starts the next member, which joins without a vote, and waits until the leader counts it as synced. One that has its vote still, because somebody
-/// stopped it beside us, comes back to it.
+/// Starts the next member, which joins without a vote, and waits until the leader counts it as synced.
+///
+/// A member that was stopped outside Menagerie still has its vote, and rejoins as a voter.
 pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
     let replicas = u16::from(myid);
     pass(run).await?;
@@ -36,7 +36,7 @@ pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Ha
     run.until(0, |look| joined(look, myid)).await
 }
 
-/// Lets the highest member's pod go, which has no vote any more.
+/// Stops the highest member, after making sure that it no longer votes.
 pub(super) async fn stop_member(run: &mut Run<'_>, myid: MyId, pod: &str) -> Result<(), Halt> {
     let replicas = u16::from(myid);
     held::note(run, Some(myid)).await?;
@@ -49,20 +49,20 @@ pub(super) async fn stop_member(run: &mut Run<'_>, myid: MyId, pod: &str) -> Res
     .await
 }
 
-/// The guards of the plan, looked at again.
+/// Waits until the plan's guards pass.
 pub(super) async fn pass(run: &mut Run<'_>) -> Result<(), Halt> {
     let heals = heals(run);
     guard::pass(run, heals.map_or(Target::Nobody, Target::Member)).await
 }
 
-/// A voter that does not serve, and that this very change removes or brings back: it is no obstacle.
+/// Returns a voter that is down and that this scaling removes or brings back. Such a voter isn't a blocker.
 pub(super) fn heals(run: &Run<'_>) -> Option<MyId> {
     let Intent::Scale { to } = &run.plan.intent else { return None };
     let look = Look::take(run.services, &run.name)?;
     plan::scale::healed(&look.status, *to).first().copied()
 }
 
-/// The same of several, each condition once.
+/// Evaluates [`joined`] for several members, and merges the checks by condition.
 pub(super) fn all_joined(look: &Look, myids: &[MyId]) -> Vec<Check> {
     let mut all: Vec<Check> = Vec::new();
     for one in myids.iter().flat_map(|myid| joined(look, *myid)) {
@@ -78,12 +78,12 @@ pub(super) fn all_joined(look: &Look, myids: &[MyId]) -> Vec<Check> {
     all
 }
 
-/// What a joiner must show: a pod, an answer of its server, that the leader counts it, and the data.
+/// Checks that a joining member has a running pod, is serving, is counted by the leader, and has the data.
 pub(super) fn joined(look: &Look, myid: MyId) -> Vec<Check> {
     let Some(member) = look.member(myid) else { return vec![check(Condition::PodsStarted, false, "none", look.at)] };
     let facts = member.facts.as_ref();
     let phase = facts.map_or_else(|| "none".to_owned(), |facts| facts.reason.clone().unwrap_or_else(|| facts.phase.clone()));
-    // One whose node is being drained answers yet, and would take its vote with it.
+    // A member on a draining node still responds, but would take its vote with it.
     let stays = facts.is_some_and(|facts| facts.phase == "Running" && !facts.terminating);
     vec![
         check(Condition::PodsStarted, stays, phase, look.at),
@@ -93,7 +93,7 @@ pub(super) fn joined(look: &Look, myid: MyId) -> Vec<Check> {
     ]
 }
 
-/// The leader counts as many synced servers without a vote as there are. Where it may not be asked, the joiner's own answer must do.
+/// Checks that the leader counts all non-voting members as synced. If the leader can't be queried, relies on their own responses.
 fn counted(look: &Look) -> Check {
     let others = look.status.members.iter().filter(|member| !member.votes() && member.facts.is_some());
     let (there, serve) = (others.clone().count() as u16, others.filter(|member| serving(member).is_some()).count() as u16);
@@ -105,7 +105,7 @@ fn counted(look: &Look) -> Check {
     check(Condition::SyncedWithLeader, counted >= there, format!("{counted} of {there} without a vote"), look.at)
 }
 
-/// Writes `spec.replicas` if it is `from`; does nothing where it is already as `done` says. Any other number is somebody else's change.
+/// Changes `spec.replicas` from `from` to `to`, unless it already satisfies `is_done`. Any other value is a conflicting change.
 async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, done: impl Fn(u16) -> bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
@@ -124,7 +124,7 @@ async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, done: impl Fn(u16
         }
         match cluster.set_replicas(&name.namespace, &set, to, &seen.resource_version, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a change of the spec is one that matters.
+            // Read the object again: the conflict matters only if the spec changed.
             Err(menagerie_kubernetes::WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -138,7 +138,7 @@ async fn read_replicas(run: &mut Run<'_>) -> Result<menagerie_kubernetes::SeenRe
     run.answered(|| cluster.replicas_of(&namespace, &set)).await?.ok_or(Halt::Failed(Trouble::EnsembleGone))
 }
 
-/// The StatefulSet after which the pods are named.
+/// Returns the name of the StatefulSet after which the pods are named.
 pub(super) fn stateful_set(run: &Run<'_>) -> String {
     run.services.stateful_set(&run.name)
 }

@@ -1,12 +1,13 @@
-//! Noting by what members serve: a way back has to know it once they do no more. Where it cannot be noted it is known for as long as some member
-//! serves, and no step fails for it.
+//! Records the last known good template and settings, which a rollback needs once the members have stopped serving.
+//!
+//! A refused write doesn't fail the step. The values are then known only while some member is serving.
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{action::setting::SettingChange, kubernetes::manifest::ObjectRef};
 
 use super::{halt::Halt, run::Run};
 
-/// Notes the template by which members serve, and that settings have served, where that is news.
+/// Records the template and settings that members are serving with, if they have changed.
 pub(super) async fn note(run: &mut Run<'_>) -> Result<(), Halt> {
     let Some(look) = run.look().await? else { return Ok(()) };
     let (Some(news), Some(top)) = (look.observed.served.news(&look.status), ObjectRef::top(&look.status)) else { return Ok(()) };
@@ -14,7 +15,7 @@ pub(super) async fn note(run: &mut Run<'_>) -> Result<(), Halt> {
     noted(run, || cluster.note_served(&namespace, &top, &news)).await
 }
 
-/// Notes the values of before, just before others are written.
+/// Records the current values just before they are overwritten.
 pub(super) async fn note_settings(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
     let Some(look) = run.look().await? else { return Ok(()) };
     let Some(top) = ObjectRef::top(&look.status) else { return Ok(()) };
@@ -23,7 +24,7 @@ pub(super) async fn note_settings(run: &mut Run<'_>, changes: &[SettingChange]) 
     noted(run, || cluster.note_settings_before(&namespace, &top, &waiting)).await
 }
 
-/// What is not answered is tried again; a refusal is only logged.
+/// Retries a write that gets no response, and only logs a refusal.
 async fn noted<F>(run: &mut Run<'_>, write: impl Fn() -> F) -> Result<(), Halt>
 where
     F: Future<Output = Result<(), WriteError>>,

@@ -1,5 +1,7 @@
-//! Writing settings: once, and only over the values that were there when it was planned; then the ConfigMap that members read is waited for,
-//! which an operator writes by itself. Restarting the members is a step of its own.
+//! Changes settings.
+//!
+//! They are written once, and only over the values that the plan saw. The step then waits for the ConfigMap that members read, which an
+//! operator updates itself. Restarting the members is a separate step.
 
 use menagerie_kubernetes::{SeenSettings, WriteError};
 use menagerie_model::{
@@ -20,10 +22,10 @@ use super::{
     wait::{idle_owner, owner_acts},
 };
 
-/// Times that a write may meet a change of the object that is not one of these settings: operators write their defaults and their status back.
+/// The limit on write attempts. Operators write back defaults and status, which causes conflicts that are unrelated to these settings.
 const TRIES: usize = 8;
 
-/// Writes the settings of the plan, and waits until members find them.
+/// Writes the planned settings, and waits until they are in the ConfigMap that members read.
 pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
     let changes = match &run.plan.intent {
         Intent::Configure { changes, .. } => changes.clone(),
@@ -33,7 +35,7 @@ pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<
     note(run, object).await
 }
 
-/// The same for these, without a note of when that was.
+/// Writes these changes and waits for the ConfigMap, without recording the time of the write.
 pub(super) async fn write_these(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     tell(run, object, changes).await?;
     loop {
@@ -52,8 +54,8 @@ pub(super) async fn write_these(run: &mut Run<'_>, object: &SettingsObject, chan
     }
 }
 
-/// Whoever should have passed the settings on and has not for a minute. Nothing that is watched shows that: nobody but its operator has to do with the
-/// ConfigMap.
+/// Returns the problem of an operator that hasn't propagated the settings for a minute. No watched object shows this, because only the
+/// operator deals with the ConfigMap.
 async fn idle(run: &mut Run<'_>, object: &SettingsObject, written: &Check) -> Result<Option<(OwnerTrouble, Timestamp)>, Halt> {
     let Some(look) = run.look().await?.filter(|_| object.home != SettingsHome::ConfigMap) else { return Ok(None) };
     let writer = look.status.chain.iter().rev().find(|layer| layer.kind == SettingsHome::Pravega.kind());
@@ -65,7 +67,7 @@ async fn idle(run: &mut Run<'_>, object: &SettingsObject, written: &Check) -> Re
     Ok(idle_owner(&look).or(named.filter(|trouble| since.seconds_until(look.at) >= trouble.patience_s()).map(|trouble| (trouble, since))))
 }
 
-/// Writes them unless they stand there already, after the guards have passed once more.
+/// Rechecks the guards and writes the changes, unless they are already applied.
 async fn tell(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -76,7 +78,7 @@ async fn tell(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChan
         if changes.iter().all(|change| change.is_in(&seen.values, object.home)) {
             return Ok(());
         }
-        // Somebody else's value is not written over: who confirmed the plan has not seen it.
+        // Don't overwrite a concurrent change: the user who confirmed the plan hasn't seen it.
         if changes.iter().any(|change| !change.is_in(&seen.values, object.home) && !change.is_untouched(&seen.values)) {
             return Err(conflict());
         }
@@ -87,7 +89,7 @@ async fn tell(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChan
         }
         match cluster.write_settings(&namespace, object, &seen, changes, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a change of these settings is one that matters.
+            // Read the object again: the conflict matters only if these settings changed.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -95,14 +97,14 @@ async fn tell(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChan
     Err(conflict())
 }
 
-/// Says when, so that members which started before are known to have the old values, whoever looks and however long it stays so.
+/// Records the time of the write, so that any replica can tell, however much later, that members started before it have the old values.
 async fn note(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let (set, clock) = (stateful_set(run), run.services.clock);
     run.answered(|| cluster.note_settings(&namespace, object, &set, clock.now())).await
 }
 
-/// A way back touches nobody who serves, so it needs no more than that the plan is still allowed; for all others the values of before are noted.
+/// Rechecks the guards and records the current values. A rollback touches no serving member, so it only needs the plan to still be allowed.
 async fn ready(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Repair) {
         return guard::allows(run).await;
@@ -114,7 +116,7 @@ async fn ready(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt>
 async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<SeenSettings, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let seen = run.answered(|| cluster.settings(&namespace, object)).await?;
-    // An object that was made anew under the name is another ensemble's.
+    // An object recreated under the same name belongs to a different ensemble.
     let same = seen.filter(|seen| object.home == SettingsHome::ConfigMap || seen.uid == run.plan.uid);
     same.ok_or(Halt::Failed(Trouble::EnsembleGone))
 }
@@ -124,7 +126,7 @@ async fn to_read(run: &mut Run<'_>, object: &SettingsObject) -> Result<Option<Va
     run.answered(|| cluster.settings_to_read(&namespace, object)).await
 }
 
-/// The lines as members find them.
+/// Formats the changed settings as members read them.
 fn figures(changes: &[SettingChange], values: &Values) -> String {
     let line = |change: &SettingChange| {
         let value = values.get(&change.key).map_or("–", String::as_str);

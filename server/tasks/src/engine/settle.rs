@@ -1,4 +1,4 @@
-//! Recording how the work on an operation stopped. What was done is never called failed because it could not be recorded at once.
+//! Records how the work on an operation stopped. Completed work is never reported as failed just because recording it was delayed.
 
 use menagerie_model::operation::{OperationState, StepState};
 use menagerie_store::{Ending, Lease};
@@ -11,14 +11,14 @@ use super::{
 };
 
 impl Run<'_> {
-    /// Tries until it is recorded or the lease is lost; then the next engine finds every step as it is.
+    /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next engine finds every step as it is.
     pub async fn settle(&mut self, halt: Halt) -> Halt {
         let now = self.services.clock.now();
         if let Some(record) = self.progress.steps.get_mut(self.at) {
             match &halt {
                 Halt::Failed(_) => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
                 Halt::Aborted if record.state == StepState::Running => (record.state, record.ended_at) = (StepState::Failed, Some(now)),
-                // It begins again with its look; its evidence so far stays on the page.
+                // The step will restart with its checks. Its evidence so far stays on the page.
                 Halt::Guarded(_) => record.state = StepState::Waiting,
                 _ => {}
             }
@@ -56,7 +56,7 @@ impl Run<'_> {
         let ending = match halt {
             Halt::LeaseLost => return Ok(Lease::Lost),
             Halt::Stopping => {
-                // One try: a lease that is not given back runs out by itself.
+                // One attempt is enough, because a lease that isn't released expires.
                 store.save_progress(&self.id, self.holder, &self.progress).await.ok();
                 store.release_lease(&self.id, self.holder).await.ok();
                 return Ok(Lease::Held { wish: None });

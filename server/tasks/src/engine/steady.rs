@@ -1,11 +1,13 @@
-//! How long "steady" is. A member that was cut off calls itself a follower, and its leader counts it, until `syncLimit` ticks are over.
+//! Determines how long conditions must hold to count as steady. A partitioned member reports itself as a follower, and the leader counts
+//! it, for up to `syncLimit` ticks.
 
 use menagerie_model::action::setting::{SettingKey, SettingsObject, Values};
 
 use super::run::Run;
 
 impl Run<'_> {
-    /// As long as is wanted, and no less than ZooKeeper needs to notice, where the settings of the ensemble can be read.
+    /// Returns `requested_s`, raised to the time that ZooKeeper needs to notice a partition if the ensemble's settings are readable. Zero
+    /// stays zero.
     pub async fn steady(&mut self, wanted_s: u16) -> u16 {
         if wanted_s == 0 {
             return 0;
@@ -16,7 +18,8 @@ impl Run<'_> {
         wanted_s.max(self.notices_after_s.unwrap_or(0))
     }
 
-    /// One try: what the panel may not read, or nobody keeps where it can be found, is not known.
+    /// Reads the sync limit in seconds, without retrying. It stays unknown if Menagerie can't find the settings or lacks permission to read
+    /// them.
     async fn read_sync_limit(&self) -> Option<u16> {
         let cluster = self.cluster().ok()?;
         let status = self.services.present.board.find(&self.name)?.status;
@@ -27,7 +30,7 @@ impl Run<'_> {
     }
 }
 
-/// `syncLimit` ticks, in whole seconds.
+/// Converts `syncLimit` ticks to seconds, rounding up.
 fn seconds(values: &Values, default: impl Fn(SettingKey) -> Option<&'static str>) -> Option<u16> {
     let number = |key| values.get(&key).map(String::as_str).or_else(|| default(key))?.trim().parse::<u64>().ok();
     let ms = number(SettingKey::TickTime)?.checked_mul(number(SettingKey::SyncLimit)?)?;

@@ -1,5 +1,6 @@
-//! Stopping an ensemble and starting it again by one order. It is written once, and only over what was planned on; then the pods are waited for,
-//! and, of a stop, every claim is looked after. That the members serve again is a step of its own (`create`).
+//! Stops or starts a whole ensemble with a single write, made only over the state that the plan saw.
+//!
+//! Then waits for the pods and, after a stop, verifies every claim. Waiting for the members to serve again is a separate step (`create`).
 
 use menagerie_kubernetes::{SeenStop, StopOrder, StopPlace, WriteError};
 use menagerie_model::{
@@ -9,20 +10,20 @@ use menagerie_model::{
 
 use super::{conditions::check, guard, halt::Halt, held, look::Look, run::Run, served};
 
-/// Times that the order may meet a change of the object that is not one of its number: status is written often.
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the replica count.
 const TRIES: usize = 8;
 
-/// Has every member end, and waits until their pods are gone and their claims are not.
+/// Stops all members, and waits until their pods are gone while their claims remain.
 pub(super) async fn stop_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
     served::note(run).await?;
     held::note(run, None).await?;
     let order = StopOrder::Stop { members, at: run.services.clock.now(), by: run.asked_by.clone() };
-    // More than were planned for would not come back; fewer have been taken away beside the panel.
+    // Members beyond the planned number wouldn't be started again. Fewer means that some were removed outside Menagerie.
     write(run, &order, |seen| seen.is_stopped, |seen| seen.replicas.is_none_or(|now| now <= members)).await?;
     run.until(0, |look| vec![written(look, true), pods_gone(look), volumes_stay(look, members)]).await
 }
 
-/// Has as many members come back as there were.
+/// Starts as many members as there were before the stop.
 pub(super) async fn start_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
     held::recall(run).await?;
     let order = StopOrder::Start { members };
@@ -47,8 +48,7 @@ fn volumes_stay(look: &Look, members: u16) -> Check {
     check(Condition::VolumesStay, there == usize::from(members), format!("{there} of {members}"), look.at)
 }
 
-/// Writes the order unless it is `done`, after the guards have passed once more. What is neither done nor as it was planned on is somebody
-/// else's change.
+/// Rechecks the guards and writes the request, unless `is_done` holds. A state that is neither done nor as planned is a conflicting change.
 async fn write(
     run: &mut Run<'_>,
     order: &StopOrder,
@@ -77,7 +77,7 @@ async fn write(
         }
         match cluster.set_stop(&namespace, &place, order, &seen.resource_version, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a change of the number is one that matters.
+            // Read the object again: the conflict matters only if the replica count changed.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }

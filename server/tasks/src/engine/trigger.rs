@@ -1,6 +1,7 @@
-//! Having whoever runs an ensemble restart its members: it is told once, whoever carries the operation on, and has to begin within a minute.
-//! Where nobody acts, what was written is removed again and the step fails. Then the pods and the members are watched, and no operator's own
-//! status, which says nothing of a restart.
+//! Has an ensemble's owner restart its members.
+//!
+//! The trigger is written once, even if another engine resumes the operation. If the owner doesn't begin within a minute, the trigger is
+//! removed and the step fails. Progress is judged by the pods and members, because an operator's status doesn't report restarts.
 
 use menagerie_kubernetes::{RestartOrder, SeenTrigger, WriteError};
 use menagerie_model::{
@@ -18,17 +19,17 @@ use super::{
     run::Run,
 };
 
-/// Times that the write may meet a change of the object that is not one of the trigger: operators write their status all the time.
+/// The limit on write attempts. Operators update their status constantly, which causes conflicts that are unrelated to the trigger.
 const TRIES: usize = 8;
-/// An operator that acts has begun within a second; one that has not after so many does not. (pravega's looks at everything every 30 s.)
+/// How long the owner has to begin. A working operator begins within a second, and the pravega operator reconciles everything every 30 s.
 const PATIENCE_S: i64 = 60;
 
-/// Tells whoever runs it, unless this operation has done so before, and waits until a pod or a revision has changed.
+/// Writes the trigger, unless this operation already has, and waits until a pod or a revision has changed.
 pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Result<(), Halt> {
     let order = RestartOrder { id: run.id.0.clone(), at: run.asked_at };
     write(run, trigger, &order).await?;
     let told = check(Condition::TriggerWritten, true, trigger.object(), run.services.clock.now());
-    // An engine before this one may have told it: what it kept says since when.
+    // If a previous engine wrote the trigger, its saved check has the time.
     let kept = &run.progress.steps[run.at].checks;
     let told = kept.iter().find(|kept| kept.condition == told.condition && kept.met).cloned().unwrap_or(told);
     loop {
@@ -49,8 +50,7 @@ pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &
     }
 }
 
-/// Waits until each of these pods is another one whose server serves, and then until all of them stay so under one leader. Each has as long as a
-/// step has.
+/// Waits until each pod has a serving replacement, and then until all are steady under one leader. Each pod gets a full step timeout.
 pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
     for wanted in 1..=pods.len() {
         run.renew_deadline();
@@ -66,8 +66,8 @@ pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Res
     .await
 }
 
-/// What shows that somebody acts: a planned pod that goes or is another one, or a template that an operator changed. A template that this panel
-/// changed itself shows nothing.
+/// Returns evidence that the restart has begun: a planned pod that is terminating or replaced, or a template that an operator changed.
+/// Menagerie's own template change doesn't count.
 fn sign(look: &Look, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Option<String> {
     let gone = |planned: &&PlannedPod| look.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid);
     let by_owner = !matches!(trigger, RestartTrigger::Template { .. });
@@ -86,7 +86,7 @@ fn replaced(look: &Look, pods: &[PlannedPod], wanted: usize) -> Check {
     check(Condition::PodsReplaced, new >= wanted, format!("{new} of {}", pods.len()), look.at)
 }
 
-/// Writes it unless it stands there already, after the guards have passed once more.
+/// Rechecks the guards and writes the trigger, unless it is already set.
 async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder) -> Result<(), Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let mut guarded = false;
@@ -102,7 +102,7 @@ async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder
         }
         match cluster.set_trigger(&namespace, trigger, order, &seen, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: only a restart that was asked for is a change that matters, and that one is known.
+            // Read the object again: the conflict matters only if a restart was requested, and the read shows that.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }
@@ -120,7 +120,7 @@ async fn refused(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrd
     run.answered(|| cluster.action_refused(&namespace, trigger, order)).await
 }
 
-/// Removes what was written, says so among the evidence, and how the step ends.
+/// Removes the trigger, records that as evidence, and returns the step's failure.
 async fn take_back(run: &mut Run<'_>, trigger: &RestartTrigger, order: &RestartOrder, told: &Check) -> Result<Halt, Halt> {
     let (cluster, namespace) = (run.cluster()?, run.name.namespace.clone());
     let removed = loop {

@@ -1,5 +1,7 @@
-//! Changing ZooKeeper's version: the image is written once, and what the new pods say of it. In our own layout each member is restarted by a step
-//! of its own (`restart`); where pravega's operator replaces the pods, they are watched (`rollout`).
+//! Changes the ZooKeeper version: writes the image once, and checks what the new pods report.
+//!
+//! With Menagerie's layout, each member is restarted in its own step (`restart`). If the pravega operator replaces the pods, `rollout`
+//! watches them.
 
 use menagerie_kubernetes::{ImagePlace, SeenImage, WriteError};
 use menagerie_model::{
@@ -18,13 +20,14 @@ use super::{
     served,
 };
 
-/// Times that a write may meet a change of the object that is not one of its image: its status is written often.
+/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
 const TRIES: usize = 8;
-/// What kubelet says of an image that it does not get and tries again for ever, or not at all. (`ErrImagePull` alone may be a moment's.)
+/// The kubelet's reasons for an image pull that it retries forever, or not at all. `ErrImagePull` alone may be transient.
 const CANNOT_PULL: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
 
-/// Writes the image unless it stands there already, after the guards have passed once more, and waits until the controller has seen it: a pod that
-/// is deleted before that comes back with the old one.
+/// Rechecks the guards and writes the image, unless it is already set.
+///
+/// Then waits until the controller has seen it, because a pod deleted earlier would come back with the old image.
 pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let place = place(run).await?;
     served::note(run).await?;
@@ -42,20 +45,21 @@ pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Ha
     .await
 }
 
-/// The seventh condition of a restart in a new version.
+/// Checks that the member reports the new version. An upgrade adds this to the restart checks.
 pub(super) fn version_answered(look: &Look, member: &Member, version: &str) -> Check {
     let answered = serving(member).map(|srvr| srvr.version.clone());
     let met = answered.as_deref().is_some_and(|answered| is_the_same(answered, version));
     check(Condition::VersionAnswered, met, answered.unwrap_or_else(|| "–".to_owned()), look.at)
 }
 
-/// Whether a pod of this operation still has to go although its uid is not the planned one: somebody else replaced it before the image was written.
+/// Returns whether the pod lacks the upgrade's image. If it was replaced externally before the image was written, it needs a restart
+/// despite its new UID.
 pub(super) fn runs_another_image(run: &Run<'_>, facts: &PodFacts) -> bool {
     matches!(&run.plan.intent, Intent::Upgrade { image, .. } if facts.image.as_ref() != Some(image))
 }
 
 impl Run<'_> {
-    /// A pod that cannot get the new image will not get it by waiting: the operation ends and says which pod, and why.
+    /// Fails the operation if a pod can't pull the new image, since waiting won't help. The failure names the pod and the reason.
     pub fn notice_image(&self, look: &Look) -> Result<(), Halt> {
         let Intent::Upgrade { image, .. } = &self.plan.intent else { return Ok(()) };
         let Some((pod, reason)) = stuck(look, image) else { return Ok(()) };
@@ -76,7 +80,7 @@ fn stuck(look: &Look, image: &str) -> Option<(String, String)> {
     })
 }
 
-/// `srvr` names the plain version; an offer may name a build of it.
+/// Compares versions without their suffixes. `srvr` reports the base version, while an offered version may name a build of it.
 pub(super) fn is_the_same(answered: &str, version: &str) -> bool {
     let plain = |version: &str| version.split(['-', ',']).next().unwrap_or_default().trim().to_owned();
     plain(answered) == plain(version)
@@ -112,7 +116,7 @@ async fn write(run: &mut Run<'_>, place: &ImagePlace, image: &str) -> Result<(),
         }
         match cluster.set_image(&namespace, place, (image, &version), &seen.resource_version, false).await {
             Ok(()) => return Ok(()),
-            // Looked at again: its status changes all the time.
+            // Probably just a status update, so read the object again.
             Err(WriteError::Conflict { .. }) => run.pause().await?,
             Err(error) => run.later(error).await?,
         }

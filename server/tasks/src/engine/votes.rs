@@ -1,6 +1,8 @@
-//! Giving and taking votes by `reconfig`, always against the configuration that was read just before. All votes of a step change in one commit:
-//! between two an ensemble could rest at an even number of voters. A server gets its vote only once it is synced: ZooKeeper itself would accept
-//! one that does not run. What is not answered is looked up; only what ZooKeeper refuses ends a step.
+//! Adds and removes voters with `reconfig`, always conditional on the configuration that was just read.
+//!
+//! All votes of a step change in one commit, because between two commits the ensemble could be left with an even number of voters. A server
+//! is promoted only once it is synced; ZooKeeper itself would accept one that isn't running. After a lost response the configuration is
+//! read again. Only a refusal by ZooKeeper ends the step.
 
 mod signed;
 
@@ -22,7 +24,7 @@ use super::{
     scale,
 };
 
-/// Gives synced joiners their votes.
+/// Promotes joining members to voters once they are synced.
 pub(super) async fn give(run: &mut Run<'_>) -> Result<(), Halt> {
     let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: true };
     let key = key(run).await?;
@@ -32,20 +34,21 @@ pub(super) async fn give(run: &mut Run<'_>) -> Result<(), Halt> {
     change(run, &key, &wish).await
 }
 
-/// Takes members' votes. They go on as servers without one until their pods are stopped; a leader among them hands over first.
+/// Removes the members' votes. They run as non-voters until their pods are stopped. A leader among them hands over first.
 pub(super) async fn take(run: &mut Run<'_>) -> Result<(), Halt> {
     let wish = Wish { myids: together(&run.progress.steps, run.at), to_vote: false };
     let key = key(run).await?;
     change(run, &key, &wish).await
 }
 
-/// Takes the votes that these members still have: their operator left them behind, or somebody gave them back since the plan's own step took them.
+/// Removes any votes that these members still have, because their operator left them behind or they were restored after the plan's own
+/// step.
 pub(super) async fn take_left(run: &mut Run<'_>, myids: Vec<MyId>) -> Result<(), Halt> {
     let key = key(run).await?;
     change(run, &key, &Wish { myids, to_vote: false }).await
 }
 
-/// Who votes by the ensemble's own configuration, which everybody may read.
+/// Returns the voters in the ensemble's committed configuration, which is world-readable.
 pub(super) async fn committed(run: &mut Run<'_>) -> Result<Vec<MyId>, Halt> {
     loop {
         match read(run, &Key::Nothing).await {
@@ -55,7 +58,7 @@ pub(super) async fn committed(run: &mut Run<'_>) -> Result<Vec<MyId>, Halt> {
     }
 }
 
-/// Who shall have a vote, or none.
+/// The members to promote or demote.
 struct Wish {
     myids: Vec<MyId>,
     to_vote: bool,
@@ -67,7 +70,7 @@ impl Wish {
         self.myids.iter().all(|myid| voters.contains(myid) == self.to_vote)
     }
 
-    /// The one change of the configuration that is left to be made.
+    /// Applies the outstanding part of the change in one `reconfig`.
     async fn write(&self, user: &SuperUser, config: &EnsembleConfig, ensemble: &str) -> Result<EnsembleConfig, ReconfigError> {
         let voters = config.voters();
         let left: Vec<MyId> = self.myids.iter().copied().filter(|myid| voters.contains(myid) != self.to_vote).collect();
@@ -79,14 +82,15 @@ impl Wish {
     }
 }
 
-/// The members of a step, and those of the steps of its kind right behind it: plans of an earlier release have a step for each vote.
+/// Returns the members of a step and of the directly following steps of the same kind. Plans from an earlier release have one step per
+/// vote.
 fn together(steps: &[StepRecord], at: usize) -> Vec<MyId> {
     let gives = steps.get(at).and_then(|record| record.step.votes()).map(|(gives, _)| gives);
     let same = steps.iter().skip(at).map_while(|record| record.step.votes().filter(|(kind, _)| Some(*kind) == gives));
     same.flat_map(|(_, myids)| myids).collect()
 }
 
-/// Whether the ensemble's own configuration is as wished.
+/// Returns whether the committed configuration already includes the change.
 async fn is_so(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<bool, Halt> {
     loop {
         match read(run, key).await {
@@ -96,8 +100,9 @@ async fn is_so(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<bool, Halt> 
     }
 }
 
-/// Changes the configuration unless it is as wished, and waits until the members agree with it. Each round begins with what the ensemble says: after
-/// a lost answer, and also after a refusal, the change may be there.
+/// Applies the change if necessary, and waits until the members agree with it.
+///
+/// Each round first reads the configuration, because the change may have been committed despite a lost response or a refusal.
 async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
     let (mut guarded, mut refused) = (false, None);
     let voters = loop {
@@ -114,12 +119,12 @@ async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
         }
         match refused.take() {
             Some(error) => look_later(run, error).await?,
-            // The session is not kept over a wait that may be long: it is made anew, and the configuration read again.
+            // Don't hold the session during a possibly long wait. The next round reconnects and reads the configuration again.
             None if !guarded => {
                 drop((user, through));
                 scale::pass(run).await?;
                 if wish.to_vote {
-                    // The guards may have taken their time.
+                    // Waiting for the guards may have taken a long time.
                     run.until(0, |look| scale::all_joined(look, &wish.myids)).await?;
                 }
                 guarded = true;
@@ -130,7 +135,7 @@ async fn change(run: &mut Run<'_>, key: &Key, wish: &Wish) -> Result<(), Halt> {
     settle(run, wish, voters).await
 }
 
-/// The members' own answers follow the new configuration: its voters, one leader, all synced.
+/// Waits until the members report the new voters, all synced under one leader.
 async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt> {
     run.until(0, |look: &Look| {
         let votes = |myid: &MyId| look.member(*myid).is_some_and(menagerie_model::Member::votes);
@@ -145,8 +150,8 @@ async fn settle(run: &mut Run<'_>, wish: &Wish, voters: u16) -> Result<(), Halt>
     .await
 }
 
-/// An answer that was lost, or a reconfig of somebody else that is under way: looked at again in a moment, as long as the step may take. What ZooKeeper
-/// refuses ends the step.
+/// Waits briefly after a lost response or another client's concurrent `reconfig`. Fails the step if its deadline has passed or ZooKeeper
+/// refused.
 async fn look_later(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
     let refused = || Halt::Failed(Trouble::ReconfigRefused { error: error.word().to_owned() });
     if !error.passes() {
@@ -162,7 +167,7 @@ fn view(config: &EnsembleConfig, run: &Run<'_>) -> Check {
     check(Condition::VotingView, true, voters.join(", "), run.services.clock.now())
 }
 
-/// The joiner's line, after the pattern of a member that has one: hosts differ by the pod's name only.
+/// Builds a joining member's `server.N` line from that of an existing member. Their hosts differ only in the pod name.
 fn line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
     let host = |myid: MyId| format!("{ensemble}-{}.", myid.saturating_sub(1));
     let rest = config.servers.iter().find_map(|server| server.address.strip_prefix(&host(server.myid)))?;

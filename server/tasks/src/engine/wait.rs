@@ -1,5 +1,7 @@
-//! Waiting for evidence: look, judge, keep what was seen, look again; bounded, and ended at once when the panel stops. While it waits, nothing
-//! is changed.
+//! Waits for a step's conditions: takes a snapshot, evaluates it, saves the evidence and repeats.
+//!
+//! Every wait has a deadline and ends immediately on shutdown. The only change made while waiting is to force-delete a terminating pod on a
+//! lost node.
 
 use std::time::Duration;
 
@@ -13,12 +15,12 @@ use tokio::time::{Instant, sleep};
 
 use super::{away, conditions::check, halt::Halt, look::Look, run::Run};
 
-/// Between two looks.
+/// The delay between snapshots.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Between two tries of a write that was not answered.
+/// The delay before retrying a write that got no response.
 const RETRY: Duration = Duration::from_secs(2);
 
-/// An operator's object that waits in vain, for longer than the ordinary course of things takes.
+/// Returns the problem of an object that has waited unusually long for its operator, and when the wait began.
 pub(super) fn idle_owner(look: &Look) -> Option<(OwnerTrouble, Timestamp)> {
     let lasting = |(trouble, since): &&(OwnerTrouble, Timestamp)| since.seconds_until(look.at) >= trouble.patience_s();
     look.observed.troubles.iter().filter(lasting).find(|(trouble, _)| trouble.waits_in_vain().is_some()).cloned()
@@ -30,7 +32,8 @@ pub(super) fn owner_acts(trouble: &OwnerTrouble, since: Timestamp, now: Timestam
 }
 
 impl Run<'_> {
-    /// Looks until everything that `judge` names has been met for `steady_s` seconds, and for no less than ZooKeeper needs to notice that it is not.
+    /// Waits until all checks from `evaluate` have been met for `steady_s` seconds. A non-zero period is raised to the time that ZooKeeper
+    /// needs to notice a partition.
     pub async fn until(&mut self, steady_s: u16, mut judge: impl FnMut(&Look) -> Vec<Check>) -> Result<(), Halt> {
         let steady_s = self.steady(steady_s).await;
         let mut met_since: Option<Instant> = None;
@@ -63,7 +66,7 @@ impl Run<'_> {
         }
     }
 
-    /// Fails the step when its time is over, and names whoever did nothing where somebody is known.
+    /// Fails the step if its deadline has passed, naming the idle owner as the cause if there is one.
     pub fn in_time_or_idle(&self, condition: Condition, idle: Option<(OwnerTrouble, Timestamp)>) -> Result<(), Halt> {
         match idle {
             Some((trouble, _)) if Instant::now() >= self.deadline => Err(Halt::Failed(Trouble::OwnerIdle { trouble })),
@@ -71,13 +74,16 @@ impl Run<'_> {
         }
     }
 
-    /// Since when the newest evidence has said the same as this; now where it says something new.
+    /// Returns when this result was first saved, or the check's own time if the result is new.
     pub fn said_since(&self, check: &Check) -> Timestamp {
         let same = |k: &&Check| (k.condition, k.met, &k.evidence) == (check.condition, check.met, &check.evidence);
         self.progress.steps[self.at].checks.iter().find(same).map_or(check.at, |kept| kept.at)
     }
 
-    /// One look; nothing where the ensemble is not (yet) known. Members are asked at once, so that the next look is a fresh one.
+    /// Takes a snapshot, or returns `None` if the ensemble isn't known (yet). Requests an immediate poll, so that the next snapshot is
+    /// fresh.
+    ///
+    /// Halts on shutdown, on an abort request, on data loss, or if the ensemble is gone.
     pub async fn look(&mut self) -> Result<Option<Look>, Halt> {
         if self.stop.is_cancelled() {
             return Err(Halt::Stopping);
@@ -94,7 +100,7 @@ impl Run<'_> {
         Ok(look)
     }
 
-    /// Keeps the newest evidence of the step under way; what says the same as before keeps the time at which it was first seen.
+    /// Saves the current step's latest checks. An unchanged check keeps the time at which it was first seen.
     pub async fn keep(&mut self, mut checks: Vec<Check>) -> Result<(), Halt> {
         for check in &mut checks {
             check.at = self.said_since(check);
@@ -107,7 +113,8 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// A write that was not answered is tried again later, for it may not have been done; any other answer ends the step.
+    /// Waits before retrying a write that got no response and may not have been applied. Any other error, or a passed deadline, fails the
+    /// step.
     pub async fn later(&mut self, error: WriteError) -> Result<(), Halt> {
         if !error.is_silent() || Instant::now() >= self.deadline {
             return Err(error.into());
@@ -116,7 +123,7 @@ impl Run<'_> {
         self.sleep(RETRY).await
     }
 
-    /// Asks the API server until it answers, as long as the step may take; what may be asked twice, or written twice, and nothing else.
+    /// Retries a request until the API server responds or the step's deadline passes. The request must be idempotent.
     pub async fn answered<T, F>(&mut self, ask: impl Fn() -> F) -> Result<T, Halt>
     where
         F: Future<Output = Result<T, WriteError>>,
@@ -129,7 +136,7 @@ impl Run<'_> {
         }
     }
 
-    /// Until the next look.
+    /// Sleeps until the next snapshot is due.
     pub async fn pause(&self) -> Result<(), Halt> {
         self.sleep(PAUSE).await
     }

@@ -1,9 +1,9 @@
-//! What waits to be written. Writing it twice does no harm, so it stays until Postgres has answered.
+//! Buffers history that has yet to be written. Writes are idempotent, so entries stay until Postgres has confirmed them.
 
 use menagerie_model::{EnsembleName, ensemble::series::Series};
 use menagerie_store::{PackedSeries, Store, TimelineRow};
 
-/// Beyond these the oldest are dropped.
+/// Beyond these limits, the oldest entries are dropped.
 const MOST_ROWS: usize = 30_000;
 const MOST_MINUTES: usize = 60_000;
 const AT_ONCE: usize = 200;

@@ -12,13 +12,13 @@ use menagerie_store::TimelineRow;
 
 use super::outbox::Outbox;
 
-/// So many polls may be missing before an answer to `mntr` is too old.
+/// How many polls may be missed before an `mntr` response is stale.
 const MISSED: i64 = 3;
 
 #[derive(Default)]
 pub(super) struct Recording {
     ensembles: HashMap<EnsembleName, (Recorder, Sampler)>,
-    /// The board's revision at the last look, and the point of the series that was filled then.
+    /// The status table's revision at the last sample, and the point of the series that it filled.
     looked: Option<(Revision, Timestamp)>,
     pub new: Outbox,
 }
@@ -40,7 +40,7 @@ impl Recording {
         }
     }
 
-    /// Ends all others, and answers which of these sorted names have not begun.
+    /// Stops recording ensembles that aren't in `names`, which must be sorted. Returns those not yet being recorded.
     pub fn keep_only(&mut self, names: &[EnsembleName]) -> Vec<EnsembleName> {
         for (name, (_, sampler)) in self.ensembles.extract_if(|name, _| names.binary_search(name).is_err()) {
             self.new.add_minute(&name, sampler.end());

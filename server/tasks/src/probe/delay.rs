@@ -1,10 +1,10 @@
-//! Polls that begin late. Members aren't blamed for them, so the log must say it.
+//! Warns about polls that start late. Such delays don't count against members, so they must show in the log.
 
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Between two warnings.
+/// The minimum time between warnings.
 const AGAIN: Duration = Duration::from_secs(300);
 
 /// Decides when a delay is worth a warning.
@@ -14,12 +14,12 @@ pub struct Delays {
 }
 
 impl Delays {
-    /// For members that are polled so often.
+    /// Creates a monitor for the given poll interval.
     pub fn new(interval: Duration) -> Self {
         Self { tolerated: (interval * 4).max(Duration::from_secs(5)), warned_at: None }
     }
 
-    /// Whether to warn of this one.
+    /// Returns whether to warn about this delay, and records the time if so.
     pub fn is_news(&mut self, delay: Duration, now: Instant) -> bool {
         let is_news = delay > self.tolerated && self.warned_at.is_none_or(|at| at + AGAIN <= now);
         if is_news {

@@ -1,5 +1,5 @@
-//! Connections to AdminServers that stay open from one visit to the next. Opening one costs both sides more than the question, and a port-forward a
-//! request to the API server as well.
+//! AdminServer connections that stay open between polls. Connecting costs both sides more than the request, and a port-forward also costs
+//! an API server request.
 
 use std::sync::Arc;
 
@@ -8,26 +8,25 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::open::Stream;
 
-/// Where files are unlimited.
+/// The cap for a process with no limit on open files.
 const MOST: u64 = 100_000;
 
-/// Room for them: half of the files that the process may have open. Members beyond that get a connection for each question.
+/// The budget for idle connections: half of the process's limit on open files. Members beyond it get a new connection for each request.
 pub struct Room(Arc<Semaphore>);
 
-/// An open connection, with its place in the room.
+/// An open connection and its share of the budget.
 pub struct Kept {
     pub stream: Stream,
     _place: OwnedSemaphorePermit,
 }
 
 impl Room {
-    /// By the limit of this process.
     pub fn of_process() -> Self {
         let files = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
         Self(Arc::new(Semaphore::new((files / 2).min(MOST) as usize)))
     }
 
-    /// Closes it where there is no room.
+    /// Keeps the connection open, or closes it if the budget is used up.
     pub fn keep(&self, stream: Stream) -> Option<Kept> {
         Some(Kept { stream, _place: self.0.clone().try_acquire_owned().ok()? })
     }

@@ -1,4 +1,4 @@
-//! Counts what goes over the streams of a visit.
+//! Measures the traffic of a poll.
 
 use std::{
     io,
@@ -10,7 +10,7 @@ use std::{
 use menagerie_model::ensemble::polling::Traffic;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
-/// Requests, connections and bytes.
+/// Counters for requests, connections and bytes.
 #[derive(Default)]
 pub struct Meter {
     requests: AtomicU32,
@@ -19,19 +19,19 @@ pub struct Meter {
 }
 
 impl Meter {
-    /// A new connection, for one request.
+    /// Counts a request on a new connection.
     pub fn on<S>(&self, stream: S) -> Metered<'_, S> {
         self.connections.fetch_add(1, Relaxed);
         self.again(stream)
     }
 
-    /// One more request on a connection.
+    /// Counts another request on an existing connection.
     pub fn again<S>(&self, stream: S) -> Metered<'_, S> {
         self.requests.fetch_add(1, Relaxed);
         Metered { stream, meter: self }
     }
 
-    /// So far.
+    /// Returns the totals so far.
     pub fn read(&self) -> Traffic {
         Traffic { requests: self.requests.load(Relaxed), connections: self.connections.load(Relaxed), bytes: self.bytes.load(Relaxed) }
     }

@@ -1,4 +1,4 @@
-//! How a stream to a member is opened: a function that is handed in, so that tests can put a faulty wire before a real member.
+//! Opens streams to members. The function is injected, so that tests can put a faulty proxy in front of a real member.
 
 use std::sync::Arc;
 
@@ -11,13 +11,13 @@ use rustls::ClientConfig;
 /// An open stream.
 pub type Stream = Box<dyn MemberStream>;
 
-/// Opens a stream to a place in the named cluster.
+/// Opens a stream to a pod's port in the named cluster.
 pub type Open = Arc<dyn Fn(String, Place) -> BoxFuture<'static, Result<Stream, DoorError>> + Send + Sync>;
 
 /// Returns the stored TLS certificates for an ensemble.
 pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> + Send + Sync>;
 
-/// By the clusters' own ways.
+/// Returns a connector that uses each cluster's own transport.
 pub fn through(clusters: Clusters) -> Open {
     Arc::new(move |cluster, place| {
         let found = clusters.find(&cluster).cloned();
@@ -31,7 +31,7 @@ pub fn through(clusters: Clusters) -> Open {
     })
 }
 
-/// What a failed attempt says about the member.
+/// Converts a connection error into a poll result.
 pub fn answer(error: DoorError) -> Answer {
     match error {
         DoorError::Refused => Answer::Refused,

@@ -1,11 +1,11 @@
-//! When members are asked more often than usual.
+//! Decides when members are polled more often than usual.
 
 use menagerie_model::{EnsembleStatus, Health, Timestamp};
 
-/// How long trouble counts as news, in milliseconds. What is broken for longer is asked at the usual pace again.
+/// How long a problem counts as recent. After that, polling returns to the usual interval.
 const NEWS_MS: i64 = 120_000;
 
-/// Whether the ensemble lacks a leader, or the member does not serve, and that is news.
+/// Returns whether the ensemble has recently lost its leader, or the member has recently stopped serving.
 pub fn troubled(status: &EnsembleStatus, pod: &str, now: Timestamp) -> bool {
     let news = |since: Timestamp| since.plus_ms(NEWS_MS) > now;
     let leaderless = status.leader.is_none() && status.health != Health::Stopped && news(status.since);

@@ -1,4 +1,4 @@
-//! What answers of real members lead to, read as the product reads them and folded as it folds them.
+//! Tests the findings for recorded responses of real members, using the production parsers and aggregation.
 
 use menagerie_core::observed::{Answer, Mode, Startup};
 use menagerie_i18n::ENGLISH;
@@ -17,7 +17,7 @@ const MNTR: &str = include_str!("../../../zookeeper/src/fixtures/3.9.4-leader.mn
 const SRVR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leader.srvr.txt");
 const MNTR_3_8: &str = include_str!("../../../zookeeper/src/fixtures/3.8.0-leader.mntr.txt");
 
-/// Three members that tell what one leader told; `from` is who told the second answer.
+/// Builds three members that all report one leader's recorded values. `source` is the origin of the `mntr` response.
 fn three((srvr, mntr): (&str, &str), from: Source, startup: Startup) -> Example {
     let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };

@@ -1,4 +1,4 @@
-//! Whose turn it is: when each member is asked next. Pure but for the dice of the jitter.
+//! Decides when each member is polled next. Pure, apart from the random jitter.
 
 mod slack;
 mod turn;
@@ -17,27 +17,27 @@ use turn::{Turn, askable};
 
 use super::visit::{Report, Visit};
 
-/// The turns of all members.
+/// The poll schedule of all members.
 pub struct Turns {
     ensembles: HashMap<EnsembleName, Followed>,
     config: ProbeConfig,
     slack: Slack,
 }
 
-/// An ensemble as it was last followed, and its members' turns by pod.
+/// An ensemble as last observed, and its members' schedules by pod name.
 struct Followed {
     observed: Arc<ObservedEnsemble>,
     turns: HashMap<String, Box<Turn>>,
 }
 
 impl Turns {
-    /// No turns yet.
     pub fn new(config: &ProbeConfig) -> Self {
         Self { ensembles: HashMap::new(), config: config.clone(), slack: Slack::default() }
     }
 
-    /// Takes in the objects as they are now: new pods and changed ones are asked at once, those that are gone are forgotten. Objects that
-    /// were not read anew are passed over: this runs several times a second over thousands of members.
+    /// Updates the schedule from the observed ensembles. New and changed pods become due immediately, and removed ones are dropped.
+    ///
+    /// Skips ensembles that haven't been re-read, because this runs several times a second over thousands of members.
     pub fn follow(&mut self, all: &[Arc<ObservedEnsemble>], hurried: &HashSet<EnsembleName>, now: Instant) {
         for observed in all {
             let hurried = hurried.contains(&observed.name);
@@ -58,21 +58,22 @@ impl Turns {
         self.slack = Slack::of(&self.config, all.iter().map(|observed| observed.members.len()).sum());
     }
 
-    /// Somebody looks at an ensemble: its members' next turns come at the usual time.
+    /// Returns an ensemble to the usual poll intervals, because a user is viewing it.
     pub fn attend(&mut self, name: &EnsembleName, now: Instant) {
         if let Some(known) = self.ensembles.get_mut(name) {
             known.tighten(now);
         }
     }
 
-    /// The visits that are due, each member's at most once.
+    /// Returns the polls that are due, at most one per member.
     pub fn due(&mut self, now: Instant) -> Vec<Visit> {
         let credit = now + self.config.request_gap() * ProbeConfig::BURST;
         let turns = self.ensembles.values_mut().flat_map(|known| known.turns.values_mut());
         turns.filter_map(|turn| turn.visit(now, credit)).collect()
     }
 
-    /// A visit has ended; the next `srvr` comes after `pace`, or later if the visit was routine. News of one member ends the slack of all.
+    /// Records a finished poll. The next `srvr` is due after `interval`, or later if the poll was routine. A change in one member clears
+    /// the slack of its whole ensemble.
     pub fn finish(&mut self, report: Report, pace: Duration, now: Instant) {
         let Visit { name, place, .. } = &report.visit;
         let Some(known) = self.ensembles.get_mut(name) else { return };
@@ -92,7 +93,7 @@ impl Followed {
     }
 
     fn follow(&mut self, observed: &Arc<ObservedEnsemble>, hurried: bool, now: Instant) {
-        // Every object is read anew twice a minute, mostly to no news.
+        // Every object is re-read twice a minute, usually without changes.
         if hurried || !self.observed.members.iter().map(askable).eq(observed.members.iter().map(askable)) {
             self.tighten(now);
         }
@@ -110,7 +111,7 @@ impl Followed {
     }
 }
 
-/// A tenth more or less, so that thousands of members do not answer in step.
+/// Adds up to 10% of jitter either way, so that thousands of members don't respond in lockstep.
 fn jittered(span: Duration) -> Duration {
     span.mul_f64(rand::random_range(0.9..1.1))
 }

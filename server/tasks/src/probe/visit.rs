@@ -1,4 +1,4 @@
-//! One visit to one member: the questions that are due, one after the other.
+//! One poll of one member, which sends the due commands in sequence.
 
 mod admin;
 mod conf;
@@ -20,57 +20,56 @@ use super::{
     open::Stream,
 };
 
-/// Of so many polls one goes to the client port, also when they are put off.
+/// One in this many polls goes to the client port, even when polls are postponed.
 const POLLS_FOR_ONE_PLAIN: u32 = 15;
 
-/// What to ask of whom.
+/// The member to poll and the commands to send.
 pub struct Visit {
     pub name: EnsembleName,
-    /// The pod's uid: an answer is kept under it.
+    /// The pod's UID, under which the response is stored.
     pub uid: String,
-    /// How often its container had been restarted.
+    /// The container's restart count.
     pub restarts: u32,
-    /// Whether the member led when last asked. The voting view is the leader's to tell, and anybody's while no leader is in sight.
+    /// Whether the member led at its last poll. The voting view is requested from the leader, or from any member while no leader is known.
     pub leads: bool,
     pub place: Place,
     pub admin_port: Option<u16>,
-    /// Whether its server writes a line into its log for each question at the client port. Those that we set up do not.
+    /// Whether the server logs a line for each command on the client port. Servers set up by Menagerie don't.
     pub logs: bool,
     pub srvr: bool,
     pub mntr: bool,
     pub conf: bool,
     pub due_at: Instant,
-    /// For how long it was put off because its ensemble is calm.
+    /// How long the poll was postponed because the ensemble is calm.
     pub slack: Duration,
-    /// The connection to its AdminServer that the last visit left open.
+    /// The AdminServer connection that the previous poll left open.
     pub kept: Option<Kept>,
 }
 
-/// What was asked, and what came of it.
+/// The result of a poll.
 pub struct Report {
-    /// With the connection that this one leaves open.
+    /// The poll, including the connection that it leaves open.
     pub visit: Visit,
-    /// The mode that the member named.
+    /// The mode that the member reported.
     pub mode: Option<Mode>,
     pub told_conf: bool,
-    /// Whether the ensemble was calm and the member said nothing new.
+    /// Whether the ensemble was calm and the member reported no change.
     pub was_routine: bool,
     pub requests: u32,
 }
 
-/// A visit under way.
+/// A poll in progress.
 struct Visiting<'a> {
     visit: Visit,
     prober: &'a Prober,
     room: &'a Room,
     meter: &'a Meter,
-    /// For one answer.
     limit: Duration,
     is_routine: bool,
 }
 
 impl Visit {
-    /// Asks, and hands what was learnt to `live`.
+    /// Sends the due commands, and passes the responses to the fleet state.
     pub async fn pay(self, prober: &Prober, room: &Room) -> Report {
         let (meter, limit) = (Meter::default(), Duration::from_millis(prober.config.timeout_ms));
         let is_routine = prober.present.is_calm(&self.name, prober.clock.now());
@@ -87,7 +86,7 @@ impl Visit {
 }
 
 impl<'a> Visiting<'a> {
-    /// A connection to the client port, for one question.
+    /// Connects to the client port, for one command.
     async fn open_client_port(&mut self) -> Result<Metered<'a, Stream>, DoorError> {
         let Visit { name, place, uid, .. } = &self.visit;
         if let Some(cause) = self.recent_tls_failure() {
@@ -116,8 +115,9 @@ impl<'a> Visiting<'a> {
         self.prober.present.is_tls_only(&self.visit.name, &self.visit.place.pod, &self.visit.uid)
     }
 
-    /// Whether the AdminServer may answer for the client port. There each question needs a new connection, and mostly leaves a line in the log
-    /// ("Processing srvr command from …"), thousands a day.
+    /// Returns whether to query the AdminServer instead of the client port.
+    ///
+    /// On the client port, each command needs a new connection and usually logs a line ("Processing srvr command from …"), thousands a day.
     fn is_quiet(&self) -> bool {
         let Visit { name, place, uid, logs, slack, .. } = &self.visit;
         let longer = *slack * POLLS_FOR_ONE_PLAIN;

@@ -13,7 +13,7 @@ use super::*;
 
 pub const NOW: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 
-/// Three members, the first of which leads, a second after the pod of the last was replaced.
+/// Returns a snapshot of three members, led by the first, one second after the last one's pod was replaced.
 pub fn look() -> Look {
     let members: Vec<Member> = (1..=3).map(member).collect();
     let status = EnsembleStatus {
@@ -137,7 +137,7 @@ const MARK: Option<Zxid> = Some(Zxid(0x2_0000_00ff));
 
 const ALL: Wanted = Wanted { voters: 3, out: 0 };
 
-/// The conditions that are not met for member 3 after its restart.
+/// Returns the unmet conditions for member 3 after its restart.
 fn unmet(look: &Look) -> Vec<Condition> {
     six(look, 3, "old", MARK, ALL).into_iter().filter(|check| !check.met).map(|check| check.condition).collect()
 }

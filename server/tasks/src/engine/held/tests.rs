@@ -7,7 +7,7 @@ use super::{
 
 const BEFORE: Held = Held { zxid: Zxid(0x2_0000_0100), znodes: 400 };
 
-/// One voter that serves again for this long.
+/// Returns a snapshot of a single voter that has been serving for `uptime_ms`.
 fn alone(for_ms: i64, change: impl FnOnce(&mut Srvr)) -> Look {
     changed(|status: &mut EnsembleStatus| {
         status.members.truncate(1);

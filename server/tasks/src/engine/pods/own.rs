@@ -1,4 +1,5 @@
-//! Members that the panel restarts for a new pod template: a pod that has the values already is left alone, and each new one is read.
+//! Template changes for which Menagerie restarts the members itself. Skips pods that already have the new values, and verifies each new
+//! pod.
 
 use menagerie_model::{
     MyId, Timestamp,
@@ -17,10 +18,10 @@ use super::{
     all_in, changes, figures, own_object, pod_values,
 };
 
-/// For so long a new pod may wait for a node: what the old one held is given back meanwhile.
+/// How long a new pod may be unschedulable. The old pod's resources are released in this time.
 const UNPLACED_S: i64 = 20;
 
-/// Whether the very pod that was planned to go has all the new values: so it is after a way back to the template by which it was made.
+/// Returns whether the planned pod already has all the new values, as it does after a rollback to the template it was created from.
 pub(in crate::engine) async fn has_all_already(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<bool, Halt> {
     let Some(object) = own_object(run) else { return Ok(false) };
     let changes = changes(run);
@@ -28,7 +29,7 @@ pub(in crate::engine) async fn has_all_already(run: &mut Run<'_>, pod: &str, uid
     Ok(values.is_some_and(|values| all_in(&changes, &values)))
 }
 
-/// It serves like the others, and nothing is done to it.
+/// Leaves the pod in place, and only waits until the member is serving under one leader.
 pub(in crate::engine) async fn left_alone(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
     let voters = run.plan.now.voters.len() as u16;
     run.until(0, |look| {
@@ -39,7 +40,7 @@ pub(in crate::engine) async fn left_alone(run: &mut Run<'_>, myid: MyId) -> Resu
     .await
 }
 
-/// The new pod itself says what it was made with.
+/// Fails the step unless the new pod has the values that were written.
 pub(in crate::engine) async fn read_the_new_one(run: &mut Run<'_>, pod: &str) -> Result<(), Halt> {
     let Some(object) = own_object(run) else { return Ok(()) };
     let changes = changes(run);
@@ -62,7 +63,8 @@ pub(in crate::engine) async fn read_the_new_one(run: &mut Run<'_>, pod: &str) ->
 }
 
 impl Run<'_> {
-    /// A new pod that no node takes will not run by waiting: the operation ends and says which, and why; the other members are not touched.
+    /// Fails the operation if the new pod can't be scheduled, since waiting won't help. The failure names the pod and the reason, and the
+    /// other members stay untouched.
     pub fn notice_place(&mut self, look: &Look) -> Result<(), Halt> {
         let Intent::PodTemplate { .. } = &self.plan.intent else { return Ok(()) };
         let Step::RestartMember { pod, uid, .. } = &self.progress.steps[self.at].step else { return Ok(()) };
@@ -70,7 +72,7 @@ impl Run<'_> {
         self.notice_unplaced(look.at, waits.map(|message| (pod, message)))
     }
 
-    /// Ends the operation once a pod has waited for too long.
+    /// Fails the operation once a pod has been unschedulable for too long.
     pub(super) fn notice_unplaced(&mut self, at: Timestamp, waits: Option<(String, String)>) -> Result<(), Halt> {
         let Some((pod, message)) = waits else {
             self.unplaced_since = None;
@@ -81,7 +83,7 @@ impl Run<'_> {
     }
 }
 
-/// Kubernetes' own sentence why no node takes a pod, where none does.
+/// Returns the scheduler's message if the pod is unschedulable.
 pub(super) fn waits_for_a_node(facts: &PodFacts) -> Option<String> {
     let waits = facts.reason.as_deref() == Some(UNSCHEDULABLE) && !facts.terminating;
     waits.then(|| facts.message.clone().unwrap_or_default())

@@ -1,4 +1,5 @@
-//! Watching whoever runs the ensemble replace the pods: by the pods themselves and by what their servers answer, never by an operator's status.
+//! Watches the ensemble's owner replace the pods. Progress is judged by the pods and their servers' responses, never by an operator's
+//! status.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +23,7 @@ use super::{
     pod_values,
 };
 
-/// Waits until every pod has the new values and serves, and the operator says so, too. Each member has as long as a step has.
+/// Waits until every pod has the new values and is serving, and the operator has caught up. Each member gets a full step timeout.
 pub(in crate::engine) async fn await_pods(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
     let (voters, members) = (run.plan.now.voters.len() as u16, run.plan.now.voters.len() + run.plan.now.observers.len());
     let mut known = Known::default();
@@ -65,16 +66,16 @@ fn checks(look: &Look, (renewed, members): (usize, usize), voters: u16) -> Vec<C
     ]
 }
 
-/// For so long an old pod may be in the way before it is taken away: whoever runs the ensemble has passed the template on by then.
+/// How long an old pod may block the rollout before it is deleted. By then the owner has propagated the template.
 const STUCK_S: i64 = 8;
-/// Old pods that are taken away at most.
+/// The maximum number of stuck old pods to delete.
 const FREED: usize = 3;
 
-/// What was read of each pod, by its uid: it never changes.
+/// The rollout's pods, by UID. Each is read only once, because its values never change.
 #[derive(Default)]
 struct Known {
     new: BTreeMap<String, bool>,
-    /// Since when old pods are in the way, by uid; those that were taken away stay in it.
+    /// The time since which each old pod has blocked the rollout. Includes deleted pods.
     stuck: BTreeMap<String, Timestamp>,
     freed: BTreeSet<String>,
 }
@@ -95,8 +96,10 @@ impl Known {
         member.facts.as_ref().is_some_and(|facts| self.new.get(&facts.uid).copied().unwrap_or_default())
     }
 
-    /// A new pod that no node takes ends the operation. An old one that none takes, or that ends again and again, keeps its controller from going on for
-    /// ever (kubernetes#67250), so it is taken away, once: it serves nobody, and its successor has what shall heal it.
+    /// Fails the operation if a new pod is unschedulable, and deletes an old pod that is unschedulable or crash-looping.
+    ///
+    /// Such an old pod blocks its controller forever (kubernetes#67250). It serves no clients, and its replacement gets the intended fix.
+    /// Each is deleted only once.
     async fn notice(&mut self, run: &mut Run<'_>, look: &Look) -> Result<(), Halt> {
         let waits = |member: &&Member| member.facts.as_ref().and_then(waits_for_a_node).map(|message| (member.pod.clone(), message));
         let new = look.status.members.iter().filter(|member| self.is_new(member)).find_map(|member| waits(&member));
@@ -110,7 +113,7 @@ impl Known {
         Ok(())
     }
 
-    /// An old pod that has been in the way for so long, if few were taken away before.
+    /// Returns the name and UID of an old pod that has blocked the rollout for too long, unless the deletion limit is reached.
     fn stuck_for_long(&mut self, look: &Look) -> Option<(String, String)> {
         let stuck = look.status.members.iter().find_map(|member| {
             let facts = member.facts.as_ref()?;
@@ -123,7 +126,7 @@ impl Known {
     }
 }
 
-/// It does not serve, Kubernetes says why, and a newer template is there by which its successor would be made.
+/// Returns whether the member isn't serving, Kubernetes gives a reason, and a replacement pod would use a newer template.
 fn ends_again(look: &Look, member: &Member) -> bool {
     let newest = look.observed.served.newest.as_ref();
     member.facts.as_ref().is_some_and(|facts| {

@@ -1,4 +1,4 @@
-//! Removing the volume of a member that is gone. It is the one thing that cannot be taken back, so everything is looked at once more.
+//! Deletes the volume of a removed member. This is the one irreversible step, so everything is checked again first.
 
 use menagerie_model::{
     MyId,
@@ -18,13 +18,13 @@ use super::{
     pass, read_replicas,
 };
 
-/// How many znodes were held when the pod of that claim was stopped.
+/// Returns the znode count recorded when the claim's pod was stopped.
 fn held(steps: &[StepRecord], claim: &str) -> Option<u64> {
     let is_its = |record: &&StepRecord| matches!(&record.step, Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}")));
     steps.iter().find(is_its).and_then(|record| record.held).map(|held| held.znodes)
 }
 
-/// Deletes a claim that belongs to no wanted member and to no voter, and waits until it is gone.
+/// Deletes a claim that belongs to no desired member and no voter, and waits until it is gone.
 pub(in crate::engine) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -54,8 +54,8 @@ pub(in crate::engine) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> 
     }
 }
 
-/// What was planned may be long ago: the data on the volume is spare only while all voters serve, the leader holds as much, and its member is none of
-/// them.
+/// Checks that the volume's data is still redundant, since the plan may be old. All voters must be serving, the leader must have as much
+/// data, and the volume's member must not be a voter.
 async fn refuse_last(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if !matches!(run.plan.intent, Intent::Scale { .. }) {
         return Ok(());
@@ -75,7 +75,8 @@ async fn refuse_last(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     }
 }
 
-/// A claim whose ordinal is wanted (again) holds a member's data: somebody else changed the size meanwhile, or made what was deleted anew.
+/// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated externally. The claim then holds a
+/// member's data.
 async fn refuse_wanted(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Delete { .. }) {
         return delete::refuse_another(run, claim).await;

@@ -1,4 +1,4 @@
-//! Signing in to change who votes. The super-user's password is read from its Secret when it is needed, and kept no longer than the step.
+//! Opens ZooKeeper sessions for `reconfig`. The superuser's password is read from its Secret on demand, and held only for the step.
 
 use menagerie_model::{ensemble::driver::Layout, operation::Trouble};
 use menagerie_zookeeper::{
@@ -10,15 +10,16 @@ use secrecy::SecretString;
 
 use super::super::{halt::Halt, run::Run};
 
-/// What lets us change the configuration.
+/// The credentials for changing the configuration.
 pub(super) enum Key {
-    /// The super-user's password.
+    /// The superuser's password.
     Password(SecretString),
-    /// Nothing is asked for: pravega's operator has its members check no ACL (`skipACL=yes`).
+    /// No authentication. The pravega operator disables ACL checks on its members (`skipACL=yes`).
     Nothing,
 }
 
-/// A session that may change the configuration, the configuration as it was read on it, and what leads to the members meanwhile.
+/// A session that can change the configuration, the configuration read through it, and the routes to the members that must stay open for
+/// it.
 pub(super) struct Signed {
     pub user: SuperUser,
     pub config: EnsembleConfig,
@@ -36,7 +37,7 @@ pub(super) async fn read(run: &Run<'_>, key: &Key) -> Result<Signed, ReconfigErr
     Ok(Signed { user, config, through })
 }
 
-/// The super-user's password; an ensemble of our layout without one cannot be reconfigured.
+/// Reads the superuser's password if one is needed. An ensemble with Menagerie's layout can't be reconfigured without it.
 pub(super) async fn key(run: &mut Run<'_>) -> Result<Key, Halt> {
     let cluster = run.cluster()?;
     let secret = loop {

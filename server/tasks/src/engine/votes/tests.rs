@@ -39,7 +39,7 @@ fn records(steps: &[Step]) -> Vec<StepRecord> {
     steps.iter().map(record).collect()
 }
 
-/// As they were stored by a release whose steps had one member each.
+/// Parses a step as stored by a release that had one member per step.
 fn stored(text: &str) -> Step {
     serde_json::from_str(text).unwrap()
 }

@@ -1,16 +1,15 @@
-//! How much longer than usual the members of calm ensembles wait for their turn. It grows with the fleet, so that polling costs the same from a thousand
-//! members to four thousand.
+//! The extra delay between polls of calm ensembles. It grows with the fleet, so that polling costs the same for 1,000 to 4,000 members.
 
 use std::time::Duration;
 
 use menagerie_core::config::ProbeConfig;
 
-/// Up to so many members, all are polled at the usual intervals.
+/// The fleet size up to which all members are polled at the usual intervals.
 const FEW: f64 = 1_000.0;
-/// The timeline takes an answer to `mntr` for three intervals.
+/// The limit on stretching the `mntr` interval. The timeline treats a response as valid for only three intervals.
 const MOST_FOR_MNTR: f64 = 2.0;
 
-/// Time beyond the usual intervals.
+/// The time added to the usual intervals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slack {
     pub srvr: Duration,
@@ -18,7 +17,6 @@ pub struct Slack {
 }
 
 impl Slack {
-    /// In a fleet of so many members.
     pub fn of(config: &ProbeConfig, members: usize) -> Self {
         let most = config.calm_interval_ms as f64 / config.srvr_interval_ms as f64;
         let times = (members as f64 / FEW).min(most).max(1.0);

@@ -11,7 +11,7 @@ use super::*;
 
 const PACE: Duration = Duration::from_secs(2);
 
-/// An ensemble of running pods, each with its uid.
+/// Builds an ensemble of running pods with these UIDs.
 fn pods(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
     let member = |(ordinal, uid): (usize, &&str)| ObservedMember {
         myid: ordinal as u8 + 1,
@@ -189,7 +189,7 @@ fn settings_are_asked_for_once_after_each_start_of_the_server() {
     }
 }
 
-/// Two members in a fleet of 4,000, whose last visits were routine and ended at the time that is returned.
+/// Sets up two members in a fleet of 4,000. Their last polls were routine and ended at the returned time.
 fn calm_in_a_large_fleet() -> (Turns, [Arc<ObservedEnsemble>; 2], Instant) {
     let mut others = pods("others", &["x"]);
     Arc::make_mut(&mut others).members = vec![ObservedMember { facts: None, ..others.members[0].clone() }; 3_998];

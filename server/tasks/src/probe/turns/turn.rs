@@ -1,4 +1,4 @@
-//! One member's turn.
+//! The poll schedule of one member.
 
 use std::{sync::Arc, time::Duration};
 
@@ -13,37 +13,37 @@ use crate::probe::{
     visit::{Report, Visit},
 };
 
-/// A visit that did not report back by then is taken for lost.
+/// The time after which a poll that hasn't reported is considered lost.
 const LOST: Duration = Duration::from_secs(60);
-/// A member that does not tell what it runs with is left alone after so many times.
+/// How often to request the configuration of a member that doesn't report it.
 const CONF_TRIES: u8 = 5;
 
-/// When a member is asked next.
+/// The state that determines when a member is polled next.
 pub struct Turn {
     observed: Arc<ObservedEnsemble>,
     index: usize,
     facts: PodFacts,
-    /// The mode of the last answer: a member that took another role is asked for the rest at once.
+    /// The mode in the last response. A role change makes `mntr` due immediately.
     mode: Option<Mode>,
     srvr_at: Instant,
     mntr_at: Instant,
-    /// Both questions wait so much longer, until anything happens.
+    /// The extra delay for both commands, until something changes.
     slack: Slack,
     busy_since: Option<Instant>,
     again: bool,
     conf_tries: u8,
-    /// When all that was asked is paid for.
+    /// The time up to which past requests have used the member's request budget.
     paid_at: Instant,
     kept: Option<Kept>,
 }
 
-/// The pod's facts, where there is a running pod to ask.
+/// Returns the facts of the member's pod if it is running, and so can be polled.
 pub fn askable(member: &ObservedMember) -> Option<&PodFacts> {
     member.facts.as_ref().filter(|facts| facts.phase == "Running")
 }
 
 impl Turn {
-    /// A member that nobody asked yet.
+    /// Creates a schedule whose first poll is due immediately.
     pub fn new(observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, now: Instant) -> Self {
         let (observed, facts) = (observed.clone(), facts.clone());
         Self {
@@ -62,7 +62,7 @@ impl Turn {
         }
     }
 
-    /// Takes in the objects as they are now. A pod that changed is asked at once, or once more when a visit is under way.
+    /// Updates the schedule from the observed ensemble. A changed pod is polled immediately, or right after a poll that is in progress.
     pub fn follow(&mut self, observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, hurried: bool, now: Instant) {
         if (&self.facts.uid, self.facts.restarts) != (&facts.uid, facts.restarts) {
             (self.kept, self.conf_tries) = (None, CONF_TRIES);
@@ -79,22 +79,22 @@ impl Turn {
         self.index = index;
     }
 
-    /// The next questions come at their usual times, or now if those have passed.
+    /// Makes the next commands due at their usual times, or now if those have passed.
     pub fn tighten(&mut self, now: Instant) {
-        // What was put off on purpose is not late.
+        // A poll that was postponed on purpose doesn't count as late.
         self.srvr_at = now.clamp(self.srvr_at, self.srvr_at + self.slack.srvr);
         self.slack = Slack::default();
     }
 
-    /// Each request uses up a gap.
+    /// Charges the request budget one `gap` per request.
     pub fn charge(&mut self, requests: u32, gap: Duration, now: Instant) {
         self.paid_at = self.paid_at.max(now) + gap * requests;
     }
 
-    /// A visit has ended; the next questions come after these times.
+    /// Records a finished poll, and schedules the next commands after the given delays.
     pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, slack: Slack, now: Instant) {
         self.busy_since = None;
-        // Only a ready pod's answer stands for longer than four intervals.
+        // Only a ready pod's response stays valid for more than four intervals.
         let may_wait = report.was_routine && self.facts.ready && !self.again;
         let visit = report.visit;
         if (&visit.uid, visit.restarts) == (&self.facts.uid, self.facts.restarts) {
@@ -102,7 +102,7 @@ impl Turn {
             self.conf_tries = if report.told_conf { 0 } else { self.conf_tries.saturating_sub(visit.conf.into()) };
         }
         if visit.srvr {
-            // It takes a second question to tell a member that is gone from one that was busy.
+            // It takes a second poll to tell a member that is down from one that was busy.
             let has_just_ceased = self.mode.is_some() && report.mode.is_none();
             self.srvr_at = now + if has_just_ceased { srvr_after / 4 } else { srvr_after };
             if report.mode.is_some() && report.mode != self.mode {
@@ -119,16 +119,16 @@ impl Turn {
         }
     }
 
-    /// The visit that is due, if any. A member is visited by one at a time, and not while it is in debt beyond `credit`.
+    /// Returns the due poll, if any. None is due while another is running, or while the budget is used beyond `burst_limit`.
     pub fn visit(&mut self, now: Instant, credit: Instant) -> Option<Visit> {
         if self.paid_at > credit || self.busy_since.is_some_and(|since| since + LOST > now) {
             return None;
         }
         let srvr_at = self.srvr_at + self.slack.srvr;
         let srvr = srvr_at <= now;
-        // Without an answer to `srvr` there is nobody to answer the longer question.
+        // A member that doesn't respond to `srvr` won't respond to `mntr` either.
         let mntr = self.mntr_at + self.slack.mntr <= now && self.mode.is_some();
-        // What may wait also waits for a visit that is paid anyway.
+        // With slack, `mntr` waits for the next `srvr` and shares its poll.
         let mntr = mntr && (srvr || self.slack == Slack::default());
         if !(srvr || mntr) {
             return None;

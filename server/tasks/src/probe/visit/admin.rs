@@ -1,4 +1,4 @@
-//! Questions to the AdminServer, on the connection that is kept.
+//! Sends AdminServer requests over the keep-alive connection.
 
 use std::time::Duration;
 
@@ -8,7 +8,6 @@ use menagerie_zookeeper::admin_server::AdminError;
 
 use super::Visiting;
 
-/// One command.
 type Question<T> = for<'a> fn(&'a mut dyn MemberStream, Duration) -> BoxFuture<'a, Result<T, AdminError>>;
 
 impl Visiting<'_> {
@@ -23,7 +22,9 @@ impl Visiting<'_> {
         });
     }
 
-    /// Only a connection whose answer was read whole is kept. One that the server has closed meanwhile says nothing about the server.
+    /// Runs a command, and keeps the connection only if the response was read completely.
+    ///
+    /// Reconnects if the server has closed the idle connection, since that says nothing about its health.
     pub(super) async fn ask_admin<T>(&mut self, ask: Question<T>) -> Option<T> {
         if let Some(mut kept) = self.visit.kept.take() {
             match ask(&mut self.meter.again(&mut kept.stream), self.limit).await {

@@ -1,4 +1,4 @@
-//! What a member runs with: asked once after each start of its server.
+//! Reads a member's running configuration, once after each server start.
 
 use menagerie_core::observed::Conf;
 use menagerie_zookeeper::{admin_server, four_letter};
@@ -6,7 +6,7 @@ use menagerie_zookeeper::{admin_server, four_letter};
 use super::Visiting;
 
 impl Visiting<'_> {
-    /// Answers whether it told.
+    /// Returns whether the member reported its configuration.
     pub(super) async fn learn_conf(&mut self) -> bool {
         let Some(conf) = self.ask_conf().await else { return false };
         self.prober.present.probed(&self.visit.name, &self.visit.place.pod, self.prober.clock.now(), |memory| {

@@ -1,4 +1,4 @@
-//! The long question: a member's figures, and who votes.
+//! Polls a member's metrics (`mntr`) and the voting view.
 
 use menagerie_model::{
     MyId,
@@ -29,7 +29,8 @@ impl Visiting<'_> {
         }
     }
 
-    /// Where a network policy drops packets, each try costs the whole timeout. So a calm ensemble isn't asked again for a while.
+    /// Queries the voting view. If a network policy drops packets, each attempt costs the full timeout, so a calm ensemble isn't retried
+    /// for a while.
     async fn ask_view(&mut self) -> Option<Vec<MyId>> {
         if self.is_routine && self.is_admin_silent() {
             return None;

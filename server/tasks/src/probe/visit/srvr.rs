@@ -1,4 +1,4 @@
-//! The short question: whether a member serves, and as what.
+//! Polls whether a member is serving, and in which mode (`srvr`).
 
 use menagerie_core::observed::{Answer, Mode};
 use menagerie_model::ensemble::member::Source;
@@ -8,11 +8,12 @@ use tokio::time::Instant;
 use super::{Visit, Visiting};
 use crate::probe::open;
 
-/// Answers stand for the present for so many intervals.
+/// The number of poll intervals for which a response stays valid.
 const PATIENCE: i64 = 4;
 
 impl Visiting<'_> {
-    /// A calm ensemble is judged once an interval, when its leader answers. Whatever is news is judged at once.
+    /// Polls `srvr` and records the response. A calm ensemble's status is recomputed once per interval, when its leader responds. Any
+    /// change recomputes it immediately.
     pub(super) async fn learn_srvr(&mut self) -> Option<Mode> {
         let (prober, asked_at) = (self.prober, Instant::now());
         let (mut answer, mut from) = self.ask_srvr().await;
@@ -51,7 +52,7 @@ impl Visiting<'_> {
             Ok(stream) => four_letter::srvr(stream, self.limit).await,
             Err(error) => return (open::answer(error), Source::Srvr),
         };
-        // A leader that takes no clients (`leaderServes=no`) says that it does not serve; its AdminServer knows better.
+        // A leader that accepts no clients (`leaderServes=no`) reports that it isn't serving, but its AdminServer reports the real state.
         let second = matches!(told, Ok(Answer::NotServing) | Err(AskError::NotWhitelisted | AskError::Foreign(_)));
         if second && let Some(answer) = self.ask_stats().await {
             return (answer, Source::AdminServer);
@@ -59,7 +60,8 @@ impl Visiting<'_> {
         (told.unwrap_or_else(|error| error.answer()), Source::Srvr)
     }
 
-    /// The AdminServer tells the same without a handshake, unless it is closed. What fails in TLS says nothing about the member.
+    /// Queries a TLS-only member. Prefers the AdminServer, which reports the same without a handshake. A TLS failure says nothing about the
+    /// member's health.
     async fn ask_by_tls(&mut self) -> (Answer, Source) {
         if !self.is_admin_silent() {
             match self.ask_stats().await {
@@ -80,7 +82,7 @@ impl Visiting<'_> {
             self.prober.present.note(&self.visit.name, &self.visit.place.pod, |memory| memory.tls_failure = Some(failure));
         }
         if matches!(answer, Answer::NoWay(_)) && self.visit.admin_port.is_some() {
-            // It may only have been starting, and is the one way left.
+            // The AdminServer may only have been starting, and it is the last option.
             if let Some(answer) = self.ask_stats().await {
                 return (answer, Source::AdminServer);
             }
@@ -88,7 +90,7 @@ impl Visiting<'_> {
         (answer, Source::Srvr)
     }
 
-    /// Looks for a port with TLS, because the client port refuses and has never answered. Returns whether it found one.
+    /// Looks for a TLS port if the client port refuses connections and has never responded. Returns whether it found one.
     async fn find_tls_port(&mut self) -> bool {
         let present = &self.prober.present;
         let Some(observed) = present.observed(&self.visit.name) else { return false };
@@ -110,7 +112,7 @@ impl Visiting<'_> {
         false
     }
 
-    /// Only that a member serves; anything else the client port shall say itself.
+    /// Queries the AdminServer if it is preferred. Accepts only a serving response; any other state must come from the client port.
     async fn ask_quietly(&mut self) -> Option<Answer> {
         if !self.is_quiet() {
             return None;
@@ -126,7 +128,7 @@ impl Visiting<'_> {
         self.ask_admin(|stream, limit| Box::pin(admin_server::server_stats(stream, limit))).await
     }
 
-    /// A port that says nothing may want TLS first. That does not change while a pod runs.
+    /// Checks whether an unresponsive port expects TLS. That doesn't change while a pod runs.
     async fn learn_tls(&mut self) {
         let (present, clock) = (&self.prober.present, self.prober.clock);
         if !present.may_want_tls(&self.visit.name, &self.visit.place.pod, &self.visit.uid, clock.now()) {
