@@ -1,6 +1,8 @@
-//! Where the page's scripts come from that are put into the program: `MENAGERIE_PAGE` names a folder with `menagerie.js` and `menagerie.wasm` (and their
-//! compressed neighbours), as `frontend/build.sh` makes them. Without it a release build makes them itself, as `cargo install` needs it, and does
-//! without them where the compiler has no target for browsers: the pages work all the same. Development builds read them from `site_root`.
+//! Locates or builds the frontend bundle that is embedded in the binary.
+//!
+//! `MENAGERIE_PAGE` names a directory with `menagerie.js`, `menagerie.wasm` and their compressed variants, as built by `frontend/build.sh`.
+//! If it is unset, a release build compiles the bundle itself, which `cargo install` needs. If the wasm target isn't installed, the bundle
+//! is left out; the pages work without it. Development builds read it from `site_root`.
 
 #![expect(clippy::disallowed_methods, reason = "cargo tells a build script everything by its environment")]
 
@@ -36,7 +38,8 @@ fn server_erases_components() -> bool {
     env::var_os("CARGO_CFG_ERASE_COMPONENTS").is_some()
 }
 
-/// Refuses a page that could not hydrate what this server renders. One with erased components exports a marker (`frontend/src/lib.rs`).
+/// Rejects a bundle that couldn't hydrate what this server renders. A bundle with erased components exports a marker
+/// (`frontend/src/lib.rs`).
 fn check_erasure(page: &Path) -> Result<(), Box<dyn Error>> {
     let script = page.join("menagerie.js");
     let text = fs::read_to_string(&script).map_err(|error| format!("could not read {}: {error}", script.display()))?;
@@ -47,13 +50,13 @@ fn check_erasure(page: &Path) -> Result<(), Box<dyn Error>> {
         .into())
 }
 
-/// Whether the compiler has a standard library for browsers.
+/// Returns whether the standard library for the wasm target is installed.
 fn has_target() -> Result<bool, Box<dyn Error>> {
     let said = Command::new(env::var_os("RUSTC").ok_or("no RUSTC")?).args(["--print", "target-libdir", "--target", TARGET]).output()?;
     Ok(said.status.success() && Path::new(String::from_utf8(said.stdout)?.trim()).exists())
 }
 
-/// The page and its JavaScript, by a cargo of its own with a target folder of its own: the one that runs this holds the lock of the other.
+/// Builds the wasm and its JavaScript with a nested cargo. Uses a separate target directory, because the outer cargo locks the main one.
 fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     let workspace = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
     for part in ["app", "frontend/src", "Cargo.lock"] {
@@ -62,13 +65,13 @@ fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     let (target, page) = (out.join("target"), out.join("page"));
     let cargo = |flags: &str, arguments: &[&str], last: &[&OsStr]| -> Result<(), Box<dyn Error>> {
         let mut cargo = Command::new(env::var_os("CARGO").ok_or("no CARGO")?);
-        // Flags of the server's own build are not for the page.
+        // The server's compiler flags must not apply to the frontend.
         cargo.env_remove("CARGO_ENCODED_RUSTFLAGS").env("RUSTFLAGS", flags).env("CARGO_TARGET_DIR", &target).current_dir(&workspace);
         let ended = cargo.args(arguments).args(last).status()?;
         if ended.success() { Ok(()) } else { Err(format!("cargo {}: {ended}", arguments.join(" ")).into()) }
     };
     let erasure = if server_erases_components() { " --cfg erase_components" } else { "" };
-    // By what its functions refer to, the program is parted.
+    // Code splitting needs the relocations to see what each function refers to.
     cargo(
         &format!("-C link-arg=--emit-relocs{erasure}"),
         &["build", "--locked", "-p", "frontend", "--lib", "--target", TARGET, "--profile", "wasm-release"],

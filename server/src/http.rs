@@ -1,4 +1,4 @@
-//! The doors: pages, forms, events. The router reads as a table of contents; no rules stand here.
+//! The HTTP layer: pages, forms and event streams. The router lists every route and contains no business logic.
 
 pub mod access;
 mod base;
@@ -38,7 +38,7 @@ use menagerie_routes as routes;
 pub use state::AppState;
 use tower_http::{catch_panic::CatchPanicLayer, compression::CompressionLayer};
 
-/// Every address of the panel.
+/// Builds the router with all routes and middleware.
 pub fn router(state: AppState) -> Router {
     let of_znodes = DefaultBodyLimit::max(ZNODE_LIMIT);
     let people = Router::new()
@@ -116,7 +116,8 @@ pub fn router(state: AppState) -> Router {
         .route("/language", post(language::choose))
         .route("/status", get(status::page))
         .merge(ui::login(&state));
-    // Each call of `layer` boxes every route once more, and each request copies all the boxes, so what stands together is one layer: the first is outermost.
+    // Each `layer` call boxes every route again, and each request clones all the boxes, so layers are grouped in tuples. The first is
+    // outermost.
     let known = (
         CompressionLayer::new(),
         session::layer(&state.services.accounts),
@@ -144,7 +145,7 @@ pub fn router(state: AppState) -> Router {
         .with_state(state)
 }
 
-/// The router with the client's address at hand, and below the base where there is one.
+/// Turns the router into a service that knows the client's address, mounted under the base path if there is one.
 pub fn make_service(router: Router) -> IntoMakeServiceWithConnectInfo<Router, SocketAddr> {
     let router = if routes::base().is_empty() { router } else { base::below(router) };
     router.into_make_service_with_connect_info::<SocketAddr>()

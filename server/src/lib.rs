@@ -1,4 +1,7 @@
-//! The server of Menagerie. `ARCHITECTURE.md` draws the rooms and the arrows between them; `tests/it/rooms.rs` keeps them.
+//! The Menagerie server: wires up the services and background tasks, and serves them over HTTP.
+//!
+//! [`build`] creates a [`Server`]. The handlers in [`http`] must not use the store, Kubernetes or ZooKeeper directly: they go through the
+//! services, which authorise each request. `ARCHITECTURE.md` describes the layers, and `tests/it/architecture.rs` enforces them.
 
 #![recursion_limit = "256"]
 
@@ -25,15 +28,15 @@ use menagerie_zookeeper::Browsing;
 use tokio::sync::{Notify, watch};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
-/// A panel that runs: its address book, and the services behind it.
+/// A running server: its router and the services behind it.
 pub struct Panel {
-    /// Every address.
+    /// All HTTP routes.
     pub router: Router,
-    /// The rules behind every door.
+    /// The business logic that the handlers call.
     pub services: Arc<Services>,
 }
 
-/// Builds the panel and starts its loops. Waits for nobody: neither Postgres nor any cluster has to answer.
+/// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
 pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Panel> {
     let clock = Clock;
     let store = Store::connect_lazy(&config.database_url)

@@ -1,5 +1,7 @@
-//! `menagerie local`: the panel for a person at a laptop. Its Postgres is one of its own, made of the programs on the machine; it shows what the kubeconfig names,
-//! opens the browser signed in, and keeps everything when it ends.
+//! `menagerie local`: runs Menagerie for one user on their own machine.
+//!
+//! It starts a private Postgres from the installed binaries, shows the clusters in the kubeconfig and opens a signed-in browser. Data
+//! persists between runs.
 
 mod folder;
 mod postgres;
@@ -19,13 +21,13 @@ use secrecy::SecretString;
 use self::{folder::Folder, postgres::Purpose};
 use crate::serve;
 
-/// Where it listens unless somebody says otherwise, if that is free.
+/// The default listen address, used if it is free.
 const USUAL: &str = "127.0.0.1:8080";
 
-/// How it is started.
+/// Options for `menagerie local`.
 #[derive(Args, Debug)]
 pub struct Local {
-    /// Address to listen on; 127.0.0.1:8080, or any port where that is taken.
+    /// Address to listen on. Defaults to 127.0.0.1:8080, or a free port if that is taken.
     #[arg(long)]
     listen: Option<SocketAddr>,
     /// Do not open the browser.
@@ -34,7 +36,7 @@ pub struct Local {
 }
 
 impl Local {
-    /// Runs until it is told to stop.
+    /// Runs until SIGINT or SIGTERM.
     pub async fn run(&self) -> ExitCode {
         report(start(self).await)
     }
@@ -76,7 +78,7 @@ async fn start(local: &Local) -> Result<ExitCode, String> {
     .await
 }
 
-/// Starts the folder's Postgres, and serves with the configuration that `configure` makes of its URL.
+/// Starts Postgres in the data directory, and serves with the configuration that `configure` builds from its URL.
 async fn serve_from(
     folder: Folder,
     purpose: Purpose,
@@ -91,7 +93,7 @@ async fn serve_from(
     let note = folder.note();
     let code = serve::run_and(config, async move |services, address| greet(&services, &note, address, is_seen).await).await;
     postgres.stop().await;
-    // Held until its Postgres has stopped: whoever comes next finds neither.
+    // Hold the lock until Postgres has stopped, so that the next start doesn't find it running.
     drop(folder);
     Ok(code)
 }
@@ -108,11 +110,11 @@ fn free() -> Result<SocketAddr, String> {
     usual.and_then(|listener| listener.local_addr()).map_err(|error| format!("could not find a free port: {error}"))
 }
 
-/// Says where it is, by an address that signs in once.
+/// Prints a one-time sign-in URL, and optionally opens it in the browser.
 async fn greet(services: &Services, note: &Path, address: SocketAddr, is_seen: bool) {
     let secret = services.accounts.let_in().await;
     let door = format!("http://{address}{}", menagerie_routes::enter(&secret));
-    // Without it a second start says less.
+    // The file only improves the error message of a second instance.
     let _ = fs::write(note, format!("http://{address}/"));
     println!("Menagerie is at http://{address}/. Signed in by this address, which is good once:\n\n    {door}\n");
     if is_seen && open::that_detached(&door).is_err() {

@@ -1,4 +1,4 @@
-//! The command `menagerie`: reads the configuration, starts logs, builds, serves, drains.
+//! The `menagerie` binary: parses the command line, then runs the server, an admin command or a REST client command.
 
 use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 
@@ -30,21 +30,21 @@ enum Command {
         #[arg(long)]
         listen: Option<SocketAddr>,
     },
-    /// Show the clusters of your kubeconfig on this machine, with a Postgres of its own; opens the browser signed in.
+    /// Run Menagerie on this machine for the clusters in your kubeconfig, with a private Postgres, and open a signed-in browser.
     Local(Local),
     #[command(flatten)]
     Maintain(Maintain),
     #[command(flatten)]
     Ask(menagerie_cli::Ask),
-    /// Print completion for a shell.
+    /// Print a shell completion script.
     Completion {
-        /// The shell.
+        /// The shell to generate the script for.
         shell: clap_complete::Shell,
     },
-    /// Manual pages, one for each command, into a folder: for packages.
+    /// Write a manual page for each command, for packaging.
     #[command(hide = true)]
     Manual {
-        /// The folder, which exists.
+        /// The output directory, which must exist.
         folder: PathBuf,
     },
 }
@@ -90,7 +90,7 @@ async fn main() -> ExitCode {
     }
 }
 
-/// What runs in this process needs the configuration; what asks a panel does not.
+/// Prints a configuration error and maps it to exit code 2. REST client commands need no configuration.
 fn configured(config: Result<Config, ConfigError>) -> Result<Config, ExitCode> {
     config.map_err(|error| {
         eprintln!("menagerie: {error}");
@@ -104,7 +104,7 @@ mod tests {
 
     use super::*;
 
-    /// Describes a command and those below it, one line for each command and argument. Help texts may change, and are left out.
+    /// Describes a command and its subcommands, one line per command and argument. Omits help texts, which may change.
     fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
         lines.insert(path.to_owned());
         lines.extend(command.get_all_aliases().map(|alias| format!("{path} alias={alias}")));

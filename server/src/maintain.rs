@@ -1,4 +1,4 @@
-//! What an owner does on a terminal beside the panel, with its configuration: checks, migrations, the first token. Nothing here serves anybody.
+//! Admin commands that use the server's configuration without serving: checks, migrations and the first token.
 
 mod audit;
 mod check;
@@ -15,41 +15,42 @@ use menagerie_model::error::AppError;
 use menagerie_store::{Result, Store};
 pub use token::NewToken;
 
-/// What can be done.
+/// Administration commands.
 #[derive(Subcommand, Debug)]
 pub enum Maintain {
-    /// Try the configuration: the database, and every cluster with what the panel may do there. Exit code 0: all of it works; 1: something does not.
+    /// Test the configuration: the database, and each cluster with Menagerie's permissions in it. Exit code 0: all checks passed; 1: a
+    /// check failed.
     Check,
-    /// Bring the database up to date, as its owner. The panel does the same at its start where it may.
+    /// Migrate the database, as its owner. The server also does this at startup if it has permission.
     Migrate,
-    /// API tokens, made beside the database: for installations by script.
+    /// Create API tokens directly in the database, for scripted installations.
     #[command(subcommand)]
     Token(Token),
-    /// The audit history.
+    /// Verify the audit log.
     #[command(subcommand)]
     Audit(Audit),
 }
 
-/// API tokens.
+/// API token commands.
 #[derive(Subcommand, Debug)]
 pub enum Token {
-    /// Make one for a program, and its account where there is none. The secret alone goes to standard output.
+    /// Create a token, and its service account if needed. Prints only the secret to standard output.
     Create(NewToken),
 }
 
-/// The audit history.
+/// Audit log commands.
 #[derive(Subcommand, Debug)]
 pub enum Audit {
     /// Check that every row is present, in order and unchanged. Exit code 0: verified; 1: broken; 2: could not be checked.
     Verify,
 }
 
-/// What to print, and how to leave.
+/// The output and exit code of a command.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Report {
-    /// To standard output where the code is 0, else to standard error.
+    /// Printed to standard output on success and for `check`, and to standard error otherwise.
     pub text: String,
-    /// 0: well; 1: not; 2: could not be done.
+    /// 0: success; 1: a check failed; 2: the command could not run.
     pub code: u8,
 }
 
@@ -72,7 +73,7 @@ impl Report {
 }
 
 impl Maintain {
-    /// Whether it needs more of the configuration than the database.
+    /// Returns whether the command needs more configuration than the database.
     pub const fn needs_clusters(&self) -> bool {
         matches!(self, Self::Check)
     }

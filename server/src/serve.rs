@@ -1,4 +1,6 @@
-//! Start and stop of the panel: logs, tasks, listener; on SIGTERM or SIGINT no new requests, running ones end, leases are given back.
+//! Server startup and shutdown: logging, background tasks and listeners.
+//!
+//! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases its leases.
 
 mod panics;
 
@@ -14,15 +16,15 @@ use tracing_subscriber::EnvFilter;
 
 use crate::http;
 
-/// How long running requests and tasks may take to end.
+/// How long requests and tasks may take to finish at shutdown.
 const DRAIN: Duration = Duration::from_secs(10);
 
-/// Serves until told to stop.
+/// Serves until SIGTERM or SIGINT.
 pub fn run(config: Config) -> impl Future<Output = ExitCode> {
     run_and(config, async |_, _| ())
 }
 
-/// The same, with something to do once it listens.
+/// Serves like [`run`], and spawns `on_listening` once the listener is bound.
 pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     config: Config,
     opened: impl FnOnce(Arc<Services>, SocketAddr) -> F,
@@ -30,7 +32,7 @@ pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     start_logs(&config.log);
     raise_file_limit();
     menagerie_routes::set_base(&config.base());
-    // A later dependency with another provider must not make rustls' choice ambiguous.
+    // Choose the rustls provider explicitly, in case a dependency enables a second one.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let Some((listener, metrics)) = listeners(&config).await else { return ExitCode::FAILURE };
     let stop = CancellationToken::new();
@@ -69,13 +71,15 @@ pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     if served { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// A connection stays open to each member, and many runtimes begin with 1,024 files. Where the limit cannot be raised, fewer stay open.
+/// Raises the open file limit.
+///
+/// Menagerie keeps a connection to each member, and many runtimes default to 1,024 files. If this fails, fewer connections stay open.
 fn raise_file_limit() {
     let limit = getrlimit(Resource::Nofile);
     let _ = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit });
 }
 
-/// Where people and programs are heard, and where Prometheus is, if anywhere.
+/// Binds the main listener and, if configured, the metrics listener.
 async fn listeners(config: &Config) -> Option<(TcpListener, Option<TcpListener>)> {
     let panel = bind(config.listen, "listen").await?;
     let metrics = match config.metrics_listen {
@@ -85,7 +89,7 @@ async fn listeners(config: &Config) -> Option<(TcpListener, Option<TcpListener>)
     Some((panel, metrics))
 }
 
-/// The listener; nothing, and a line in the log that names the key, where the address cannot be had.
+/// Binds a listener. On failure, logs the error with the configuration key and returns `None`.
 async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
     TcpListener::bind(address)
         .await
@@ -93,7 +97,7 @@ async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
         .ok()
 }
 
-/// Answers Prometheus until the panel stops.
+/// Serves metrics until shutdown.
 async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: CancellationToken) {
     let served = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
     if let Err(error) = served {
@@ -129,7 +133,7 @@ async fn wait_for_signal(stop: CancellationToken) {
     stop.cancel();
 }
 
-/// The moment from which nobody is waited for any more.
+/// Completes `DRAIN_TIMEOUT` after shutdown begins.
 async fn drained(stop: &CancellationToken) {
     stop.cancelled().await;
     tokio::time::sleep(DRAIN).await;

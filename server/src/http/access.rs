@@ -1,5 +1,6 @@
-//! The forms of access. A secret that one of them makes is in the answer itself, which is the page that asked for it: no address and no
-//! session ever holds it.
+//! Form handlers for accounts and roles.
+//!
+//! A new secret is rendered directly into the response to the form, so it never appears in a URL or a session.
 
 mod own;
 
@@ -29,7 +30,7 @@ use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
 
-/// What the page of people sends: a new account, or whose password to make anew.
+/// The form on the users page: a new account, or the ID of an account whose password to reset.
 #[derive(Deserialize)]
 struct AddForm {
     #[serde(flatten)]
@@ -38,7 +39,7 @@ struct AddForm {
     reset: String,
 }
 
-/// Adds an account, or gives one a new password.
+/// Adds an account, or resets an account's password.
 pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
     let (parts, form) = match read::<AddForm>(request, &cx).await {
         Ok(read) => read,
@@ -61,12 +62,12 @@ pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Ex
     }
 }
 
-/// The form that was refused, with what was typed.
+/// Returns the URL of the rejected form, with the user's input filled in.
 fn again(form: &AddForm) -> Address {
     if form.reset.is_empty() { routes::add_account(&form.account) } else { person(&AccountId(form.reset.clone())) }
 }
 
-/// What is typed to bind a role.
+/// The form that binds a role to an account.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct BindForm {
@@ -89,7 +90,7 @@ pub(crate) async fn bind(
     lead(bound.await, &cx, &routes::bind_again(&id, &form.role, &form.scope))
 }
 
-/// Takes a binding away.
+/// Removes a role binding.
 pub(crate) async fn unbind(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     match services.unbind_role(&cx, &BindingId(id)).await {
         Ok(account) => lead(Ok(()), &cx, &person(&account)),
@@ -121,7 +122,7 @@ fn person(id: &AccountId) -> Address {
     routes::people(&PeopleQuery { open: id.0.clone(), ..PeopleQuery::default() })
 }
 
-/// The form of a request, and the rest of it, which asks for the page that the form stands on.
+/// Parses a form. Also returns the request head, which is needed to render the form's page.
 pub(super) async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) -> Result<(Parts, T), Response> {
     let (parts, body) = request.into_parts();
     match Form::<T>::from_request(Request::from_parts(parts.clone(), body), &()).await {
@@ -133,7 +134,7 @@ pub(super) async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) 
     }
 }
 
-/// The page that the form stands on, with the secret.
+/// Renders the form's page with a one-time secret.
 pub(super) async fn show(state: AppState, mut parts: Parts, fresh: Fresh) -> Response {
     parts.method = Method::GET;
     parts.extensions.insert(fresh);
@@ -144,7 +145,7 @@ pub(super) fn lead(done: Result<()>, cx: &OpContext, page: &Address) -> Response
     lead_with(done, cx, page, "")
 }
 
-/// Leads there too; a refusal brings back the reason that was typed.
+/// Redirects to `page`. On failure, the URL carries the error and the reason that the user entered.
 pub(super) fn lead_with(done: Result<()>, cx: &OpContext, page: &Address, reason: &str) -> Response {
     match done {
         Ok(()) => Redirect::to(&page.to_string()).into_response(),

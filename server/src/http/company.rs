@@ -1,4 +1,6 @@
-//! The way to the company's sign-in and back. What was begun stands encrypted in a cookie of the browser that began it, so that any replica can end it.
+//! Handlers for OpenID Connect sign-in and group rules.
+//!
+//! The state of a pending sign-in is stored in an encrypted cookie, so any replica can complete it.
 
 use std::sync::Arc;
 
@@ -28,19 +30,18 @@ use super::{
     sign_in::{hold, local},
 };
 
-/// The cookie's name.
 const COOKIE: &str = "menagerie_company";
-/// Somebody types a password and finds their second factor meanwhile.
+/// Long enough for the user to enter a password and find their second factor.
 const KEPT_S: u32 = 600;
 
-/// Where to go afterwards.
+/// The page to open after signing in.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Wish {
     next: String,
 }
 
-/// Sends somebody there.
+/// Redirects the user to the identity provider.
 pub(crate) async fn begin(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
@@ -53,7 +54,7 @@ pub(crate) async fn begin(
     }
 }
 
-/// Signs in whoever comes back.
+/// Signs in a user who returns from the identity provider.
 pub(crate) async fn back(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
@@ -76,7 +77,7 @@ async fn enter(accounts: &Accounts, visitor: &Visitor, session: &Session, brough
     Ok(entered.next)
 }
 
-/// Ends the session there, after the one here has ended.
+/// Ends the session at the identity provider, after the Menagerie session has ended.
 pub(crate) async fn leave(State(accounts): State<Arc<Accounts>>, headers: HeaderMap) -> Response {
     let there = match accounts.company() {
         Some(company) => company.leave(brought(&headers)).await,
@@ -85,7 +86,7 @@ pub(crate) async fn leave(State(accounts): State<Arc<Accounts>>, headers: Header
     keeping(&accounts, "", &there.unwrap_or_else(|| routes::login("").to_string()))
 }
 
-/// Leads somewhere, with something for this browser to bring back; nothing ends what it had.
+/// Redirects to `url` and sets the OIDC cookie. An empty value deletes the cookie.
 pub(super) fn keeping(accounts: &Accounts, kept: &str, address: &str) -> Response {
     let age = if kept.is_empty() { 0 } else { KEPT_S };
     let secure = if accounts.session_config().secure_cookie { "; Secure" } else { "" };
@@ -123,7 +124,7 @@ pub(crate) async fn add_rule(
     }
 }
 
-/// Puts a rule into force or out of it, or takes it away.
+/// Enforces, suspends or removes a group rule.
 pub(crate) async fn change_rule(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! The form of credentials for ensembles. A password goes in, and nowhere out again.
+//! Form handlers for ensemble credentials. Passwords are write-only.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use serde::Deserialize;
 
 use super::access::lead;
 
-/// What is typed to add one.
+/// The form that adds a credential.
 #[derive(Deserialize)]
 pub struct AddForm {
     #[serde(flatten)]
@@ -24,7 +24,7 @@ pub struct AddForm {
     secrets: Secrets,
 }
 
-/// Adds one.
+/// Adds a credential.
 pub(crate) async fn add(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Form(form): Form<AddForm>) -> Response {
     let added = async {
         services.check_typed_scope(&cx, &form.credential.scope)?;
@@ -36,7 +36,7 @@ pub(crate) async fn add(State(services): State<Arc<Services>>, Extension(cx): Ex
     }
 }
 
-/// Removes one.
+/// Removes a credential.
 pub(crate) async fn remove(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>, Path(id): Path<String>) -> Response {
     lead(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
@@ -48,7 +48,7 @@ pub struct Confirmation {
     ensemble: String,
 }
 
-/// Confirms one for a new ensemble.
+/// Confirms a credential for a new ensemble.
 pub(crate) async fn confirm(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

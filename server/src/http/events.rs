@@ -1,5 +1,7 @@
-//! The event streams: a snapshot on connect, then whole rows or whole views whenever they differ from what was sent. A beat every two
-//! seconds says that the stream lives; a stream ends after some minutes, so that a browser comes back with its session checked again.
+//! Server-sent event streams for pages.
+//!
+//! A stream sends a snapshot on connect, then complete rows or views whenever they change, and a heartbeat every two seconds. It ends after
+//! a few minutes, so that the browser reconnects and its session is checked again.
 
 mod feed;
 mod fleet;
@@ -22,12 +24,12 @@ use menagerie_service::Services;
 use operation::{OperationFeed, OperationsFeed};
 use znode::ZnodeFeed;
 
-/// What surrounds every page, and nothing else.
+/// Streams only the data of the layout that all pages share.
 pub(crate) async fn panel(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Response {
     feed::stream(services, cx, PanelFeed)
 }
 
-/// The fleet page as asked for.
+/// Streams the fleet page for a query.
 pub(crate) async fn fleet(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -36,7 +38,7 @@ pub(crate) async fn fleet(
     feed::stream(services.clone(), cx.clone(), FleetFeed::new(services, cx, query))
 }
 
-/// One ensemble. One that is not there yet is waited for: a panel that has just started knows none.
+/// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.
 pub(crate) async fn ensemble(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -49,7 +51,7 @@ pub(crate) async fn ensemble(
     }
 }
 
-/// The znode on a page.
+/// Streams changes to the znodes on a page.
 pub(crate) async fn znode(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -66,7 +68,7 @@ pub(crate) async fn znode(
     }
 }
 
-/// One page of operations.
+/// Streams one page of the operation list.
 pub(crate) async fn operations(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -75,7 +77,7 @@ pub(crate) async fn operations(
     feed::stream(services.clone(), cx.clone(), OperationsFeed::new(services, cx, query))
 }
 
-/// One operation. While Postgres does not answer, what is on the page stays.
+/// Streams one operation. The page keeps its content while Postgres is unavailable.
 pub(crate) async fn operation(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,5 +1,7 @@
-//! Forms that change something. Success leads to the operation's page; a refusal leads back to the page that was confirmed, with the kind of
-//! the refusal and what was typed, so that nothing is lost. The same with and without scripts.
+//! Form handlers that start and control operations.
+//!
+//! Success redirects to the operation's page. A failure redirects back to the form with the error and the user's input, so nothing is lost.
+//! Forms work the same with and without scripts.
 
 pub mod alerts;
 mod backups;
@@ -41,10 +43,10 @@ pub(crate) use self::{
     znodes::{carry_znodes, change_znode, undo_znode_change},
 };
 
-/// The ensemble that an address names by its cluster, namespace and name.
+/// The path parameters that identify an ensemble: cluster, namespace and name.
 type EnsemblePath = Path<EnsembleName>;
 
-/// What a plan page sends.
+/// The confirmation form of a plan page.
 #[derive(Deserialize)]
 pub struct Confirm {
     #[serde(default)]
@@ -57,10 +59,10 @@ pub struct Confirm {
     volumes: String,
     #[serde(default)]
     typed: String,
-    /// Who restarts the members.
+    /// The restart method.
     #[serde(default)]
     by: String,
-    /// Which member is replaced.
+    /// The ID of the member to replace.
     #[serde(default)]
     member: String,
 }
@@ -72,7 +74,7 @@ pub(crate) async fn restart(
     Path(name): EnsemblePath,
     Form(form): Form<Confirm>,
 ) -> Response {
-    // A word that means nobody is the panel's own way, and then the fingerprint is another plan's.
+    // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
     let by = RestartBy::from_key(&form.by).unwrap_or_default();
     let asked = services.request(&cx, &name, Intent::Restart { by }, &form.reason, Some(&form.fingerprint)).await;
     lead(asked, &cx, |kind| routes::restart_by(&name, by).with_problem(kind, &form.reason))
@@ -89,7 +91,7 @@ pub(crate) async fn repair(
     lead(asked, &cx, |kind| routes::repair(&name).with_problem(kind, &form.reason))
 }
 
-/// The confirmation, and the ensemble's name if it shrinks.
+/// The confirmation form for scaling. Scaling down also requires typing the ensemble's name.
 #[derive(Deserialize)]
 pub struct ConfirmScale {
     #[serde(default)]
@@ -98,7 +100,7 @@ pub struct ConfirmScale {
     form: Confirm,
 }
 
-/// Confirms a change of size.
+/// Confirms scaling.
 pub(crate) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -114,7 +116,7 @@ pub(crate) async fn scale(
     lead(asked, &cx, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason))
 }
 
-/// The version, and the confirmation.
+/// The confirmation form for an upgrade.
 #[derive(Deserialize)]
 pub struct ConfirmUpgrade {
     #[serde(default)]
@@ -123,7 +125,7 @@ pub struct ConfirmUpgrade {
     confirm: Confirm,
 }
 
-/// Confirms a change of version.
+/// Confirms an upgrade.
 pub(crate) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -135,7 +137,7 @@ pub(crate) async fn upgrade(
     lead(asked, &cx, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason))
 }
 
-/// Confirms other settings: the whole form, and the confirmation.
+/// Confirms a settings change. The request contains both the settings form and the confirmation.
 pub(crate) async fn configure(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -148,14 +150,14 @@ pub(crate) async fn configure(
     lead(asked, &cx, |kind| routes::configure_as(&name, &form).with_problem(kind, &reason))
 }
 
-/// What the review page sends: the whole form, and the confirmation.
+/// The form of the review page: the new ensemble's fields and the confirmation.
 #[derive(Deserialize)]
 pub struct ConfirmCreate {
     #[serde(flatten)]
     form: CreateForm,
     #[serde(flatten)]
     confirm: Confirm,
-    /// `yes` for the first ensemble of an empty fleet, which is made by one click: nobody has seen its plan.
+    /// `yes` for the one-click creation of an empty fleet's first ensemble, whose plan the user hasn't seen.
     #[serde(default)]
     first: String,
 }
@@ -172,7 +174,7 @@ pub(crate) async fn create(
     lead(asked, &cx, |kind| routes::create(&form).with_problem(kind, &confirm.reason))
 }
 
-/// Asks a running operation to pause, go on or end.
+/// Requests that a running operation pause, resume or abort.
 pub(crate) async fn wish(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -184,7 +186,7 @@ pub(crate) async fn wish(
     lead(asked, &cx, |kind| routes::operation(&id).with_problem(kind, ""))
 }
 
-/// A field of a form that is read as pairs.
+/// Returns the value of a form field, or an empty string if it is missing.
 fn sent(pairs: &[(String, String)], wanted: &str) -> String {
     pairs.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.clone()).unwrap_or_default()
 }

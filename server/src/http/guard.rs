@@ -1,5 +1,6 @@
-//! Who comes in: pages send strangers to the sign-in page, everything else answers 401. Requests that change something must come from our
-//! own pages.
+//! Middleware for authentication, CSRF protection, timeouts and body limits.
+//!
+//! Unauthenticated page requests are redirected to the sign-in page, and other requests get 401.
 
 use std::{sync::Arc, time::Duration};
 
@@ -19,7 +20,7 @@ use tracing::error;
 
 use super::session::BadToken;
 
-/// Lets only signed-in people through. As long as nobody is known, nobody is refused for being unknown.
+/// Rejects unauthenticated requests. Until the accounts are loaded, it reports that the server is starting instead of a 401.
 pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Request, next: Next) -> Response {
     if let Some(cx) = request.extensions().get::<OpContext>().cloned() {
         let mut response = next.run(request).await;
@@ -38,15 +39,15 @@ pub(crate) async fn signed_in(State(accounts): State<Arc<Accounts>>, request: Re
     Redirect::to(&menagerie_routes::login(next_page).to_string()).into_response()
 }
 
-/// Addresses that pages call, not people.
+/// Returns whether a path is called by scripts or API clients, rather than opened as a page.
 fn is_program(path: &str) -> bool {
     ["/ui/", "/events/", "/api/"].iter().any(|prefix| path.starts_with(prefix))
 }
 
-/// The longest that an answer to a question takes: Kubernetes, Postgres and members each have shorter limits of their own.
+/// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
 const ANSWERED: Duration = Duration::from_secs(60);
 
-/// Ends a question whose answer does not begin in time. Whoever waits learns it, and the log names the address.
+/// Fails a GET request whose response doesn't start in time, and logs its path.
 pub(crate) async fn in_time(request: Request, next: Next) -> Response {
     if *request.method() == Method::GET { within(ANSWERED, request, next).await } else { next.run(request).await }
 }
@@ -59,10 +60,10 @@ async fn within(limit: Duration, request: Request, next: Next) -> Response {
     })
 }
 
-/// For so long a body that is refused is read away. Its sender is still writing: cut off, it would get a broken connection and no answer.
+/// How long a rejected body is drained. The client is still sending, and would otherwise see a broken connection instead of the response.
 const READ_AWAY: Duration = Duration::from_secs(2);
 
-/// Refuses a body that says it is longer than any of ours, before anything is made of it. One that does not say is cut off while it is read.
+/// Rejects a body whose `Content-Length` exceeds the limit, before it is parsed. A body without that header is limited while it is read.
 pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     if length.is_none_or(|length| length <= menagerie_api::body_limit::body_limit(request.uri().path())) {
@@ -73,8 +74,10 @@ pub(crate) async fn not_too_large(request: Request, next: Next) -> Response {
     problem(&AppError::TooLarge)
 }
 
-/// Refuses requests from foreign pages that would change something. `SameSite=Lax` keeps the cookie from most of them already; this keeps
-/// sign-in and old browsers safe too. `own` is the origin by which people know the panel: a proxy may not pass on the host that they asked for.
+/// Rejects cross-origin requests that change state.
+///
+/// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in and old browsers. `public_origin` is
+/// needed because a proxy may not forward the original `Host` header.
 pub(crate) async fn same_origin(State(own): State<Arc<str>>, request: Request, next: Next) -> Response {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
     if is_read || is_program_with_token(&request) || comes_from_here(&own, &request) {
@@ -84,7 +87,7 @@ pub(crate) async fn same_origin(State(own): State<Arc<str>>, request: Request, n
     }
 }
 
-/// No browser sends a token by itself, so no foreign page can.
+/// Returns whether the request used an API token. Browsers never attach one automatically, so another site can't forge such a request.
 fn is_program_with_token(request: &Request) -> bool {
     request.extensions().get::<OpContext>().is_some_and(|cx| cx.access.token().is_some())
 }
@@ -97,7 +100,7 @@ fn comes_from_here(own: &str, request: &Request) -> bool {
     match (text(header::ORIGIN), text(header::HOST)) {
         (Some(origin), _) if origin == own => true,
         (Some(origin), Some(host)) => origin.split_once("://").is_some_and(|(_, rest)| rest == host),
-        // Neither header: not a browser's form, and without a cookie of ours nothing happens anyway.
+        // Without either header this isn't a browser's form, and it has no effect without a session cookie.
         (None, _) => true,
         _ => false,
     }

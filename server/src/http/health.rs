@@ -1,17 +1,18 @@
-//! `/healthz`: the process answers. `/readyz`: the panel knows who may use it, and every configured cluster has been read once or is known to be silent, so
-//! that pages tell the truth.
+//! Liveness (`/healthz`) and readiness (`/readyz`) endpoints.
 
 use std::sync::Arc;
 
 use axum::{extract::State, http::StatusCode};
 use menagerie_service::Services;
 
-/// The process answers.
+/// Reports that the process is responsive.
 pub(crate) async fn healthz() -> &'static str {
     "ok\n"
 }
 
-/// Pages tell the truth, to whom it belongs. Postgres is not asked again: without it the panel still reads.
+/// Reports ready once the accounts are loaded and every cluster has been read or is known to be unreachable, so that pages are accurate.
+///
+/// Doesn't check Postgres again, because Menagerie still serves reads without it.
 pub(crate) async fn readyz(State(services): State<Arc<Services>>) -> (StatusCode, &'static str) {
     let missing = match (services.accounts.are_known(), services.knows_every_cluster()) {
         (true, true) => return (StatusCode::OK, "ok\n"),

@@ -1,4 +1,4 @@
-//! The language of a request, and the form that remembers another one.
+//! Detects the language of a request, and handles the language switch.
 
 use axum::{
     Form,
@@ -14,21 +14,21 @@ use super::{session::cookie, sign_in::local};
 /// A year.
 const REMEMBERED_S: u32 = 31_536_000;
 
-/// As chosen, else as the browser wishes.
+/// Returns the language from the cookie, or else from `Accept-Language`.
 pub fn of(headers: &HeaderMap) -> Language {
     let text = |name| headers.get_all(name).into_iter().filter_map(|value: &HeaderValue| value.to_str().ok());
     let chosen = cookie(headers, COOKIE).and_then(Language::from_tag);
     chosen.unwrap_or_else(|| Language::wished(&text(header::ACCEPT_LANGUAGE).collect::<Vec<_>>().join(",")))
 }
 
-/// What the switch sends.
+/// The form of the language switch.
 #[derive(Deserialize)]
 pub struct Choice {
     #[serde(default)]
     to: String,
 }
 
-/// Remembers a language, and leads back to the page that the switch stands on. What is no language changes nothing.
+/// Stores the language in a cookie and redirects back. Ignores an unknown language.
 pub(crate) async fn choose(headers: HeaderMap, Form(choice): Form<Choice>) -> Response {
     let mut response = Redirect::to(&back(&headers)).into_response();
     if let Some(language) = Language::from_tag(&choice.to) {
@@ -40,14 +40,14 @@ pub(crate) async fn choose(headers: HeaderMap, Form(choice): Form<Choice>) -> Re
     response
 }
 
-/// The page that the form stood on, if it is one of ours.
+/// Returns the referring page if it is on this host, or else the start page.
 fn back(headers: &HeaderMap) -> String {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
     let from = text(header::REFERER).and_then(|from| from.parse::<Uri>().ok());
     let is_own = |from: &Uri| from.authority().map(|own| own.as_str()) == text(header::HOST);
     let path = from.filter(is_own).and_then(|from| from.path_and_query().map(|path| path.to_string())).unwrap_or_default();
     let path = routes::below_base(&path);
-    // The sign-in page has the switch as well, and is no page to be led to after signing in.
+    // The sign-in page also has the switch, but the check for redirects after sign-in would reject it.
     routes::at(if path.starts_with("/login") { path } else { local(path) }).to_string()
 }
 

@@ -1,5 +1,6 @@
-//! How fast one account, or one address that nobody knows, may ask. Who is too fast costs a look into a map and a short answer, whatever was
-//! asked for: it stands before everything but the question of who asks.
+//! Rate limiting per account, or per IP address for unauthenticated requests.
+//!
+//! It runs right after authentication, so any rejected request costs only a map lookup and a short response.
 
 use std::{
     num::NonZeroU32,
@@ -24,12 +25,12 @@ use menagerie_service::account::{Visitor, counted};
 
 const LIMIT: HeaderName = HeaderName::from_static("ratelimit-limit");
 const REMAINING: HeaderName = HeaderName::from_static("ratelimit-remaining");
-/// From so many keys on, those that have rested are forgotten, once a second at most: forgetting looks at all of them.
+/// The number of keys above which idle ones are evicted. Eviction scans all keys, so it runs at most once a second.
 const MANY: usize = 10_000;
 
 type Limiter = DefaultKeyedRateLimiter<String, StateInformationMiddleware>;
 
-/// The limiter. Cloning is cheap: every request does.
+/// The shared rate limiter. It is cheap to clone, which every request does.
 #[derive(Clone)]
 pub struct Limits(Arc<Counted>);
 
@@ -41,7 +42,7 @@ struct Counted {
 }
 
 impl Limits {
-    /// Nobody has asked yet.
+    /// Creates a limiter with the configured rate and burst.
     pub fn new(config: &LimitsConfig) -> Self {
         let second = NonZeroU32::new(config.per_second).unwrap_or(NonZeroU32::MIN);
         let burst = NonZeroU32::new(config.burst).unwrap_or(NonZeroU32::MIN);
@@ -59,7 +60,7 @@ impl Counted {
     }
 }
 
-/// Answers 429 to whoever is too fast, and tells everybody how much is left.
+/// Responds with 429 to callers over the limit, and adds the `RateLimit-*` headers to every response.
 pub(crate) async fn within(State(Limits(limits)): State<Limits>, request: Request, next: Next) -> Response {
     limits.forget_the_rested();
     let (mut response, remaining) = match limits.limiter.check_key(&key(&request)) {

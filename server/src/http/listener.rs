@@ -1,4 +1,4 @@
-//! Connections: one whose other end takes nothing is cut, so that nobody holds memory, a stream or the panel's end by not reading.
+//! Closes connections whose peer has stopped reading, so that a client can't hold memory, hold a stream or delay shutdown that way.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use axum::serve::{ListenerExt, TapIo};
 use tokio::net::{TcpListener, TcpStream};
 use tracing::debug;
 
-/// Cuts connections that have had something to take for so long and took nothing of it. The kernel sees that; no task has to watch.
+/// Closes connections that accept none of their pending data for `timeout`. The kernel enforces this, so no task has to watch them.
 pub fn patient(listener: TcpListener, stalled: Duration) -> TapIo<TcpListener, impl FnMut(&mut TcpStream) + Send + 'static> {
     listener.tap_io(move |connection| {
         if let Err(error) = cut_when_stalled(connection, stalled) {
@@ -22,7 +22,7 @@ fn cut_when_stalled(connection: &TcpStream, stalled: Duration) -> std::io::Resul
     socket.set_tcp_user_timeout(Some(stalled))
 }
 
-/// Elsewhere the system's own timeouts hold.
+/// Relies on the system's default timeouts, because `TCP_USER_TIMEOUT` is specific to Linux.
 #[cfg(not(target_os = "linux"))]
 fn cut_when_stalled(connection: &TcpStream, _stalled: Duration) -> std::io::Result<()> {
     connection.set_nodelay(true)

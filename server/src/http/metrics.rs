@@ -1,5 +1,6 @@
-//! What Prometheus scrapes, on an address of its own. It names ensembles and asks for no sign-in, so it is off until somebody configures where
-//! it listens, and the panel's own address never answers it.
+//! The Prometheus endpoint, on a separate listener.
+//!
+//! It exposes ensemble names without authentication, so it is off until an address is configured, and the main listener never serves it.
 
 use std::sync::Arc;
 
@@ -7,7 +8,7 @@ use axum::{Router, extract::State, http::header, response::IntoResponse, routing
 use menagerie_service::Services;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;
 
-/// `/metrics` and nothing else.
+/// Builds a router that serves only `/metrics`.
 pub fn router(services: Arc<Services>) -> Router {
     Router::new().route("/metrics", get(scrape)).with_state(services)
 }

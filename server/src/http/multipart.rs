@@ -1,4 +1,4 @@
-//! Forms that carry a file.
+//! Parses multipart forms.
 
 use axum::{
     body::Bytes,
@@ -10,12 +10,12 @@ use menagerie_model::error::AppError;
 /// A field of a form.
 pub struct Part {
     pub name: String,
-    /// Tells an empty file from no file.
+    /// Distinguishes an empty file from no file.
     pub has_file_name: bool,
     pub bytes: Bytes,
 }
 
-/// The fields of a form with their names, in their order.
+/// Returns the name and content of each field, in order.
 pub(crate) async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
     Ok(parts(request).await?.into_iter().map(|part| (part.name, part.bytes)).collect())
 }
@@ -32,7 +32,7 @@ pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
     Ok(fields)
 }
 
-/// A form that could not be read, by the status that axum has for it.
+/// Maps the status of an axum rejection to the error for an unreadable form.
 pub fn refused(status: u16) -> Error {
     Error::new(if status == 413 { AppError::TooLarge } else { AppError::BadRequest }, "could not read a form")
 }

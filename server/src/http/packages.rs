@@ -1,5 +1,6 @@
-//! The forms of packages. An archive is uploaded once: what was checked goes on as text within the page, so that it can be confirmed at any replica
-//! and without scripts.
+//! Form handlers for packages.
+//!
+//! An archive is uploaded once. The review page embeds it as text, so publishing can be confirmed on any replica and without scripts.
 
 mod operator;
 mod update;
@@ -67,13 +68,13 @@ async fn confirm(services: &Arc<Services>, cx: &OpContext, cluster: &str, upload
     let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.kept) else { return problem(&AppError::BadRequest) };
     match services.publish_package(cx, cluster, archive, (&upload.reason, Some(&upload.replaces))).await {
         Ok((check, settled)) => lead("publish", &check.name, settled),
-        // It is written: its page says what became of it.
+        // The package was written, so the package list shows its state.
         Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => back(error, cx, &routes::packages()),
         Err(error) => again(error, cx, &routes::publish(cluster), &upload.reason),
     }
 }
 
-/// What a page that plans a change sends.
+/// The confirmation form for a package or operator change.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Confirm {
@@ -101,7 +102,7 @@ pub(crate) async fn change(
     }
 }
 
-/// The page that the form stands on, with what was found.
+/// Renders the publish page with the result of the check.
 async fn show(state: AppState, mut parts: Parts, reviewed: Reviewed) -> Response {
     parts.method = Method::GET;
     parts.extensions.insert(reviewed);
@@ -116,7 +117,7 @@ fn back(error: Error, cx: &OpContext, page: &Address) -> Response {
     again(error, cx, page, "")
 }
 
-/// The page that was confirmed, with what was typed.
+/// Redirects back to the form with the error and the reason that the user entered.
 fn again(error: Error, cx: &OpContext, page: &Address, reason: &str) -> Response {
     Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response()
 }

@@ -1,4 +1,4 @@
-//! The page's own files: those in `site_root` where one is set, else those in the program itself.
+//! Serves static assets: from `site_root` if it is set, or else from the binary.
 
 mod inside;
 
@@ -20,12 +20,12 @@ use tracing::warn;
 
 use super::AppState;
 
-/// What makes pages live.
+/// The files needed for live updates in the browser.
 const SCRIPTS: [&str; 2] = ["pkg/menagerie.js", "pkg/menagerie.wasm"];
 
-/// `/pkg`, `/fonts` and the mark.
+/// Builds the routes for `/pkg`, `/fonts` and the logo.
 pub fn router(state: &AppState) -> Router<AppState> {
-    // Names carry no hash, so browsers ask again; fonts never change under their name.
+    // File names have no content hash, so browsers must revalidate. A font never changes without a new name.
     let cached = |value| SetResponseHeaderLayer::if_not_present(header::CACHE_CONTROL, HeaderValue::from_static(value));
     let (ask_again, keep) = (cached("no-cache"), cached("public, max-age=31536000, immutable"));
     let Some(root) = &state.services.config.site_root else {
@@ -41,7 +41,7 @@ pub fn router(state: &AppState) -> Router<AppState> {
         .nest_service("/mark.svg", ServiceBuilder::new().layer(ask_again).service(ServeFile::new(root.join("mark.svg"))))
 }
 
-/// Finds out which scripts pages can have. Without any all pages work, but do not change by themselves; that is logged once, here.
+/// Detects which scripts are available. Logs a warning if there are none: pages then work, but without live updates.
 pub fn find_scripts(site_root: Option<&Path>) -> Scripts {
     let has = |file: &str| site_root.map_or_else(|| inside::has(file), |root| root.join(file).is_file());
     let Some(missing) = SCRIPTS.into_iter().find(|file| !has(file)) else {

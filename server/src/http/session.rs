@@ -1,5 +1,4 @@
-//! Turns the cookie into the person who asks, and a token into its account. The cookie holds a random id and nothing else; what is in the
-//! session stays on the server.
+//! Authenticates requests by session cookie or API token. The cookie holds only a random ID, and session data stays on the server.
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -18,10 +17,10 @@ use menagerie_service::account::{Accounts, PERSON, Person, Visitor, WebSessions}
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
 
-/// The cookie's name.
+/// The name of the session cookie.
 pub const COOKIE: &str = "menagerie_session";
 
-/// Reads and writes the cookie. It lives as long as the browser; when the session ends is the server's business.
+/// Builds the session layer. The cookie lasts until the browser closes, and the server decides when the session expires.
 pub fn layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
     SessionManagerLayer::new(accounts.sessions().clone())
         .with_name(COOKIE)
@@ -31,12 +30,13 @@ pub fn layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
         .with_path(if routes::base().is_empty() { "/" } else { routes::base() })
 }
 
-/// A token came with the request, and it is not good.
+/// Marks a request that carried an invalid token.
 #[derive(Clone, Copy, Debug)]
 pub struct BadToken;
 
-/// Puts the actor's [`OpContext`] into the request, and the [`Visitor`] in any case. A session that cannot be read now is nobody's, and so is a
-/// token that is not good.
+/// Adds the [`Visitor`] to the request, and the [`RequestContext`] if it is authenticated.
+///
+/// An unreadable session or an invalid token leaves the request unauthenticated.
 pub async fn person(State(accounts): State<Arc<Accounts>>, session: Session, mut request: Request, next: Next) -> Response {
     let visitor = visitor(request.headers(), request.extensions(), accounts.session_config());
     let secret = bearer(&request).map(str::to_owned);
@@ -65,14 +65,14 @@ async fn by_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) ->
     }
 }
 
-/// The token that a program sends. Pages and their streams know no tokens: they belong to people.
+/// Returns the bearer token of a REST request. Pages and their event streams don't accept tokens.
 fn bearer(request: &Request) -> Option<&str> {
     let text = request.headers().get(header::AUTHORIZATION).filter(|_| request.uri().path().starts_with("/api/"))?.to_str().ok()?;
     let (scheme, secret) = text.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| secret.trim())
 }
 
-/// What a browser brings under that name.
+/// Returns the value of a cookie.
 pub(super) fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).into_iter().filter_map(|line| line.to_str().ok());
     let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
@@ -87,7 +87,7 @@ fn visitor(headers: &HeaderMap, extensions: &Extensions, config: &SessionConfig)
     Visitor { origin, request_id: text("x-request-id").unwrap_or_default().to_owned() }
 }
 
-/// The address that our own proxy added: the last one of the last header. Those before it are the client's word.
+/// Returns the address that the trusted proxy added: the last one in the last `X-Forwarded-For` header. The client can forge earlier ones.
 fn nearest(headers: &HeaderMap) -> Option<IpAddr> {
     let last = headers.get_all("x-forwarded-for").iter().next_back()?;
     last.to_str().ok()?.rsplit(',').next()?.trim().parse().ok()

@@ -1,4 +1,6 @@
-//! The forms that sign in and out. Answers are redirects, the same with and without scripts; the password goes no further than the service.
+//! Form handlers for signing in and out.
+//!
+//! They respond with redirects, so they work the same with and without scripts. The password is passed only to the account service.
 
 use std::{net::IpAddr, sync::Arc};
 
@@ -20,25 +22,25 @@ use tracing::warn;
 
 use super::company;
 
-/// Longest name that is written back into the form.
+/// The maximum length of the name that is echoed back into the form.
 const TYPED_NAME: usize = 100;
 
-/// What the sign-in page sends.
+/// The sign-in form.
 #[derive(Deserialize)]
 pub struct SignInForm {
     #[serde(default)]
     name: String,
     #[serde(default)]
     password: SecretString,
-    /// The secret by which the first administrator is made.
+    /// The secret that authorises creating the first administrator.
     #[serde(default)]
     first: String,
-    /// Where to go afterwards.
+    /// The page to open after signing in.
     #[serde(default)]
     next: String,
 }
 
-/// Signs in and leads on, or back to the page with the kind of the refusal and the name that was typed.
+/// Signs in and redirects to `next`. A failure redirects back to the form with the error and the entered name.
 pub async fn sign_in(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
@@ -63,7 +65,7 @@ fn typed(form: &SignInForm) -> String {
     form.name.trim().chars().take(TYPED_NAME).collect()
 }
 
-/// Whether the browser drops a cookie that is for HTTPS: it says itself that it asks by plain HTTP, and not on its own machine.
+/// Returns whether the browser would drop a `Secure` cookie: its `Origin` is plain HTTP and not loopback.
 fn is_insecure(headers: &HeaderMap) -> bool {
     let origin = headers.get(header::ORIGIN).and_then(|origin| origin.to_str().ok()?.parse::<Uri>().ok());
     let Some(host) = origin.as_ref().filter(|origin| origin.scheme_str() == Some("http")).and_then(Uri::host) else { return false };
@@ -71,7 +73,7 @@ fn is_insecure(headers: &HeaderMap) -> bool {
     !is_loopback && host != "localhost" && !host.ends_with(".localhost")
 }
 
-/// Signs in by an address that is good once. A browser that looks ahead would use it up, so it is only ever given to one that opens it.
+/// Signs in with a one-time link. Prefetching would consume the link, so it is only given to a browser that opens it.
 pub(crate) async fn enter(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
@@ -96,7 +98,7 @@ async fn begin(accounts: &Accounts, visitor: &Visitor, session: &Session, form: 
     hold(session, person).await
 }
 
-/// The id changes with the sign-in: one that somebody planted beforehand is worth nothing.
+/// Stores the user in the session. Changes the session ID to prevent session fixation.
 pub(super) async fn hold(session: &Session, person: Person) -> Result<(), Error> {
     let failed = |error| Error::new(AppError::CannotRecord, "could not begin a session").because(error);
     session.cycle_id().await.map_err(failed)?;
@@ -117,13 +119,13 @@ pub async fn sign_out(State(accounts): State<Arc<Accounts>>, cx: Option<Extensio
         warn!("could not end a session: {error}");
     }
     match there {
-        // No form of ours may lead elsewhere, so the next page offers the way.
+        // Forms must not redirect to another site, so the next page links to the identity provider's sign-out.
         Some(kept) => company::keeping(&accounts, &kept, &routes::login_left().to_string()),
         None => Redirect::to(&routes::login("").to_string()).into_response(),
     }
 }
 
-/// A path of this panel, or the fleet: nobody is led elsewhere by a link to our sign-in page.
+/// Returns `next` if it is the path of a Menagerie page, or else `/`. This prevents open redirects.
 pub(super) fn local(next: &str) -> &str {
     let is_path = next.starts_with('/') && !next.starts_with("//") && next.len() <= 2_000;
     let is_plain = next.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');

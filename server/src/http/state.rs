@@ -1,4 +1,4 @@
-//! What handlers share: the services and Leptos' own options.
+//! The state that handlers share.
 
 use std::{ops::Deref, sync::Arc};
 
@@ -10,17 +10,17 @@ use menagerie_service::{Services, account::Accounts};
 
 use super::page_files;
 
-/// Services and options. Every layer of the router copies it for every request, so it is one counted reference.
+/// The services and the Leptos options. Every router layer clones it for every request, so it is a single `Arc`.
 #[derive(Clone)]
 pub struct AppState(Arc<Shared>);
 
-/// What stands in it.
+/// The contents of [`AppState`].
 pub struct Shared {
-    /// The rules behind every door.
+    /// The business logic that the handlers call.
     pub services: Arc<Services>,
-    /// What Leptos asks for; all of it is the same everywhere.
+    /// The options that Leptos requires. They are the same for every page.
     pub leptos: LeptosOptions,
-    /// The scripts that pages can have.
+    /// The scripts available to pages.
     pub scripts: Scripts,
     /// The port of `cargo leptos watch`, if that started the server.
     pub reload_port: Option<u16>,
@@ -53,7 +53,7 @@ impl FromRef<AppState> for LeptosOptions {
 }
 
 impl AppState {
-    /// State for one panel.
+    /// Creates the state and detects the available scripts.
     pub fn new(services: Arc<Services>) -> Self {
         let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
         let scripts = page_files::find_scripts(services.config.site_root.as_deref());

@@ -1,4 +1,4 @@
-//! Status pages, and the forms of their links.
+//! Handlers for public status pages and their links.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ struct Link {
     key: String,
 }
 
-/// The page, for anybody who has its link.
+/// Renders a status page. The link is the only authentication.
 pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
     let Link { key } = routes::read(request.uri().query().unwrap_or_default());
     let page = state.services.open_status(&key).await.map_err(|error| problem::log(error, &id));
@@ -37,7 +37,7 @@ pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id))
     response
 }
 
-/// Makes a link, and answers with the page that shows it.
+/// Creates a status link and renders the page that shows it.
 pub(crate) async fn create_link(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
@@ -54,7 +54,7 @@ pub(crate) async fn create_link(
     }
 }
 
-/// Ends one.
+/// Revokes a status link.
 pub(crate) async fn revoke_link(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

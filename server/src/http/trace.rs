@@ -1,5 +1,6 @@
-//! One log line and one count a request, under an id that the answer, the audit and the log share. Queries are not logged: people type into
-//! them. Counts know the router's patterns only, never what was asked for.
+//! Logs and counts each request, under an ID that the response, the audit log and the server log share.
+//!
+//! Query strings aren't logged, because they contain user input. Metrics are labelled by route pattern, never by the requested path.
 
 use std::{sync::Arc, time::Instant};
 
@@ -14,20 +15,21 @@ use menagerie_service::Services;
 use tracing::{debug, error, info};
 use uuid::Uuid;
 
-/// The header that carries the id.
+/// The header that carries the request ID.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// The id of a request.
+/// The ID of a request.
 #[derive(Clone, Debug)]
 pub struct RequestId(pub String);
 
-/// The route of whatever no pattern fits: unknown addresses, and the page's files.
+/// The route label of requests that match no pattern: unknown URLs and static assets.
 const NO_ROUTE: &str = "(none)";
 
-/// What Kubernetes asks every few seconds, as long as the panel lives. Neither these nor ten thousand refusals a second may fill a disk.
+/// The paths that Kubernetes probes every few seconds. Like rate-limited requests, they are logged at debug level so that they can't fill a
+/// disk.
 const HEALTH: [&str; 2] = ["/healthz", "/readyz"];
 
-/// Gives the request an id, sets the headers that every answer has, and logs and counts the request once.
+/// Assigns a request ID, sets the common response headers, and logs and counts the request.
 pub(crate) async fn request(State(services): State<Arc<Services>>, mut request: Request, next: Next) -> Response {
     let id = Uuid::now_v7().simple().to_string();
     let (method, path) = (request.method().clone(), request.uri().path().to_owned());

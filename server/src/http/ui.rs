@@ -1,4 +1,4 @@
-//! Mounts the pages: each request gets the backend of the person who asks.
+//! Mounts the Leptos pages. Each request gets a backend bound to its user.
 
 mod drawing;
 mod signed;
@@ -27,25 +27,27 @@ use signed::Signed;
 
 use super::{AppState, forms::Attempt, language};
 
-/// Every page but the sign-in page, and the server functions that pages call.
+/// Builds the routes for the server functions and all pages that require sign-in.
 pub fn pages(state: &AppState) -> Router<AppState> {
     let (_, pages) = routes();
     Router::new().route("/ui/{*function}", get(server_function)).leptos_routes_with_handler(pages, get(render)).with_state(state.clone())
 }
 
-/// The sign-in page.
+/// Builds the route for the sign-in page.
 pub fn login(state: &AppState) -> Router<AppState> {
     let (login, _) = routes();
     Router::new().leptos_routes_with_handler(login, get(render)).with_state(state.clone())
 }
 
 fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
-    // The status page has a door of its own.
+    // The status page has its own handler.
     addresses().iter().filter(|route| route.path() != "/status").cloned().partition(|route| route.path() == "/login")
 }
 
-/// The addresses of all pages, listed once in a process and before anybody is answered: whatever page is drawn meanwhile, by whichever panel of the process,
-/// would wait for its data for ever.
+/// Returns the routes of all pages.
+///
+/// The list is generated once per process, before any request is served. A page rendered during generation, by any server in the process,
+/// would wait forever for its data.
 #[expect(clippy::disallowed_methods, reason = "this is the one place")]
 pub fn addresses() -> &'static [AxumRouteListing] {
     static ADDRESSES: OnceLock<Vec<AxumRouteListing>> = OnceLock::new();
@@ -66,7 +68,7 @@ fn handle(state: &AppState, request: &Request) -> BackendHandle {
     }))
 }
 
-/// A page as the answer to a request.
+/// Renders the requested page.
 pub(crate) async fn render(State(state): State<AppState>, request: Request) -> Response {
     let backend = handle(&state, &request);
     let language = language::of(request.headers());
@@ -80,7 +82,7 @@ pub(crate) async fn render(State(state): State<AppState>, request: Request) -> R
     drawing::drawn(render(request)).await
 }
 
-/// A page without scripts and without a person, of what its door has read.
+/// Renders a page without scripts or a user, from data that its handler has loaded.
 pub(crate) async fn plain<T: Clone + Send + Sync + 'static>(request: Request, read: T) -> Response {
     let language = language::of(request.headers());
     let surroundings = move || {
@@ -95,7 +97,7 @@ async fn server_function(State(state): State<AppState>, request: Request<Body>) 
     leptos_axum::handle_server_fns_with_context(move || provide_context(backend.clone()), request).await.into_response()
 }
 
-/// Unknown addresses: a page for people, a problem for programs.
+/// Responds with 404: a page for browsers, and a problem document for API clients.
 pub(crate) async fn not_found(State(state): State<AppState>, request: Request) -> Response {
     if request.method() != Method::GET || ["/ui", "/events", "/pkg", "/api"].iter().any(|p| request.uri().path().starts_with(p)) {
         return problem(&AppError::NoPage);

@@ -1,4 +1,4 @@
-//! Where a laptop's panel keeps what it has, and who has it open.
+//! The data directory of `menagerie local`, and its lock.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -9,19 +9,19 @@ use std::{
 
 const NOTE: &str = "address";
 
-/// The folder, held as long as this is there.
+/// The data directory, locked until this value is dropped.
 pub(super) struct Folder {
     path: PathBuf,
     _held: File,
 }
 
 impl Folder {
-    /// `~/.local/share/menagerie`, or what the system has for it. One panel at a time has it.
+    /// Opens `~/.local/share/menagerie` or the platform's equivalent. Only one process can have it open.
     pub(super) fn open() -> Result<Self, String> {
         Self::at(&dirs::data_local_dir().ok_or("there is no home folder to keep anything in")?.join("menagerie"))
     }
 
-    /// Opens a folder, and creates it if needed.
+    /// Opens and locks a directory, creating it if needed.
     pub(super) fn at(path: &Path) -> Result<Self, String> {
         let path = std::path::absolute(path).map_err(|error| format!("could not find the folder {}: {error}", path.display()))?;
         let failed = |error| format!("could not use the folder {}: {error}", path.display());
@@ -41,7 +41,7 @@ impl Folder {
         &self.path
     }
 
-    /// The file with the secret that encrypts passwords in the database; made when it is first needed.
+    /// Returns the file with the key that encrypts passwords in the database, creating it on first use.
     pub(super) fn key(&self) -> Result<PathBuf, String> {
         let path = self.path.join("key");
         let made = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&path);
@@ -53,7 +53,7 @@ impl Folder {
         written.map(|()| path.clone()).map_err(|error| format!("could not write {}: {error}", path.display()))
     }
 
-    /// The file that says where the panel is, to whoever starts it a second time.
+    /// Returns the file with the running server's URL, which a second instance reports.
     pub(super) fn note(&self) -> PathBuf {
         self.path.join(NOTE)
     }

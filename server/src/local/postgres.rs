@@ -1,4 +1,4 @@
-//! A Postgres of the panel's own, from the programs on the machine: no port, one socket, and nobody else in it.
+//! A private Postgres, run from the installed binaries. It has no TCP port, only a Unix socket that other users can't reach.
 
 use std::{
     fs::{self, Permissions},
@@ -15,7 +15,7 @@ use tokio::process::Command;
 
 use super::folder::Folder;
 
-/// Where installers put them without a word to PATH: Debian and its kin, Red Hat's, Homebrew on both kinds of Mac, Postgres.app.
+/// Install locations outside `PATH`: Debian, Red Hat, Homebrew on Apple silicon and on Intel, and Postgres.app.
 const HIDDEN: [(&str, &str); 5] = [
     ("/usr/lib/postgresql", "bin"),
     ("/usr", "bin"),
@@ -26,29 +26,30 @@ const HIDDEN: [(&str, &str); 5] = [
 const ADVICE: &str = "no Postgres is installed here, and the panel keeps accounts and history in one. `apt install postgresql`, `dnf install postgresql-server` or \
                       `brew install postgresql` brings it; nothing else has to be set up";
 
-/// The user that Postgres runs as in place of root, which it refuses.
+/// The UID of the `nobody` user, used because Postgres refuses to run as root.
 const NOBODY: u32 = 65_534;
 
-/// The purpose of the Postgres.
+/// The command that Postgres is started for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     /// `menagerie local`.
     Laptop,
-    /// `cargo leptos`. It also takes the programs that `make test` fetched, and runs as root, often the only user of a development container.
+    /// `cargo leptos`. Also accepts the binaries that `make test` fetched, and works as root, often the only user in a development
+    /// container.
     Development,
 }
 
-/// One that runs.
+/// A running Postgres server.
 pub(super) struct Postgres {
     programs: PathBuf,
     data: PathBuf,
-    /// Its path is short, as a socket's has to be.
+    /// The socket's directory. It is temporary because socket paths must be short.
     socket: TempDir,
     runs_as_nobody: bool,
 }
 
 impl Postgres {
-    /// Makes it where there is none yet, and starts it.
+    /// Starts Postgres, initialising its data directory if needed.
     pub(super) async fn start(folder: &Folder, purpose: Purpose) -> Result<Self, String> {
         let fetched = || std::path::absolute(".local/bin").ok().filter(|folder| purpose == Purpose::Development && has_programs(folder));
         let programs = programs().or_else(fetched).ok_or(ADVICE)?;
@@ -63,7 +64,7 @@ impl Postgres {
         if !this.data.join("PG_VERSION").exists() {
             this.run("initdb", &["--username=menagerie", "--auth=trust", "--encoding=UTF8", "--locale=C"]).await?;
         }
-        // One that a panel left behind when it was killed is taken over: its socket is elsewhere.
+        // Stop a Postgres left behind by a killed process, because its socket is in another directory.
         let _ = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await;
         let log = if runs_as_nobody { &this.data } else { folder.path() }.join("postgres.log");
         let options = format!("-c listen_addresses='' -c unix_socket_directories='{}' -c max_connections=40", this.socket.path().display());
@@ -83,7 +84,7 @@ impl Postgres {
         }
     }
 
-    /// Data that exists keeps its owner.
+    /// Makes `nobody` the owner of the socket directory and of a new data directory. Existing data keeps its owner.
     fn hand_over_folders(&self) -> io::Result<()> {
         if !self.data.exists() {
             fs::create_dir(&self.data)?;
@@ -97,7 +98,7 @@ impl Postgres {
         if self.runs_as_nobody {
             command.uid(NOBODY).gid(NOBODY).current_dir("/");
         }
-        // In a group of its own: Ctrl-C is for the panel, which ends first.
+        // Use a separate process group, so that Ctrl-C reaches only Menagerie, which must stop first.
         command.args(arguments).arg("-D").arg(&self.data).process_group(0).stdin(Stdio::null()).stdout(Stdio::null());
         let ended = command.output().await.map_err(|error| format!("could not run {program}: {error}"))?;
         let said = String::from_utf8_lossy(&ended.stderr);
@@ -109,7 +110,7 @@ fn has_programs(folder: &Path) -> bool {
     ["initdb", "pg_ctl", "postgres"].iter().all(|program| folder.join(program).is_file())
 }
 
-/// The folder with the newest of them.
+/// Finds the Postgres binaries on `PATH`, or else the newest version in `INSTALL_DIRS`.
 fn programs() -> Option<PathBuf> {
     let has_all = |folder: &PathBuf| has_programs(folder);
     program_folders().into_iter().find(has_all).or_else(|| {
@@ -123,7 +124,7 @@ fn below_each(folder: &Path, below: &str) -> Vec<PathBuf> {
     entries.map(|entry| entry.path().join(below)).chain([folder.join(below)]).collect()
 }
 
-/// `postgresql@17` and `17` are newer than `9.6`.
+/// Parses the major version from a path, so that `postgresql@17` and `17` rank above `9.6`.
 fn number(folder: &Path) -> u32 {
     let name = folder.parent().and_then(Path::file_name).unwrap_or_default().to_string_lossy().into_owned();
     let digits: String = name.chars().skip_while(|c| !c.is_ascii_digit()).take_while(char::is_ascii_digit).collect();

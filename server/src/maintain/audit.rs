@@ -1,10 +1,10 @@
-//! `menagerie audit verify`: checks the audit's chain and says so on the terminal. Changes nothing.
+//! `menagerie audit verify`: verifies the audit log's hash chain. Read-only.
 
 use menagerie_store::{ChainState, Store};
 
 use super::Report;
 
-/// Checks the chain of a store.
+/// Verifies the hash chain and reports the result.
 pub async fn check(store: &Store) -> Report {
     match store.verify_chain().await {
         Ok(ChainState::Verified { rows, last_hash }) => {

@@ -1,4 +1,4 @@
-//! `menagerie check`: tries what the configuration names, and says of each part what to do where it does not work. Changes nothing.
+//! `menagerie check`: tests each configured component, and explains how to fix those that fail. Read-only.
 
 use std::time::Duration;
 
@@ -17,11 +17,11 @@ use tokio::time::{sleep, timeout};
 
 use super::Report;
 
-/// For so long a cluster may take until it has been read, and Postgres until it answers.
+/// How long to wait for the first read of a cluster, and for Postgres to respond.
 const PATIENCE: Duration = Duration::from_secs(20);
 const LOOK: Duration = Duration::from_millis(100);
 
-/// One part, and how it fares.
+/// The result for one component.
 struct Row {
     part: String,
     is_well: bool,
@@ -85,7 +85,7 @@ async fn people(config: &Config, store: &Store) -> Result<String, String> {
     }
 }
 
-/// The company's sign-in, where one is configured.
+/// Checks the OpenID Connect provider, if one is configured.
 async fn company(config: &Config) -> Option<Row> {
     let issuer = &config.oidc.as_ref()?.issuer;
     let found = match Company::of(config, Clock) {
@@ -141,7 +141,7 @@ async fn cluster(config: &ClusterConfig) -> Vec<Row> {
     vec![Row::of(part.clone(), reads), Row::of(format!("{part}, changes"), Ok(changes(&cluster).await))]
 }
 
-/// What could be done to a plain StatefulSet. A panel that only reads is as its owner wants it.
+/// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.
 async fn changes(cluster: &Cluster) -> String {
     let Some(lacking) = cluster.lacking().await else { return "Kubernetes did not say what is allowed".into() };
     let may = |action: &ActionKind| !needs(*action, DriverKind::StatefulSet).iter().any(|need| lacking.contains(need));

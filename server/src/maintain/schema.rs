@@ -1,4 +1,4 @@
-//! `menagerie migrate`: for the owner of the schema, where the panel's own role may not change it.
+//! `menagerie migrate`: lets the schema's owner run migrations when the server's database role lacks permission to.
 
 use menagerie_store::{Result, Store};
 

@@ -1,4 +1,4 @@
-//! `menagerie token create`: a program's account and a token of it, recorded in the audit like any other.
+//! `menagerie token create`: creates a service account and a token, and records both in the audit log.
 
 use clap::Args;
 use menagerie_core::{
@@ -17,22 +17,22 @@ use uuid::Uuid;
 
 use super::Report;
 
-/// Who did it and from where, as the audit says: whoever reaches the database needs no account.
+/// The actor and origin in the audit log. The command has direct database access, so it runs without an account.
 const TERMINAL: &str = "terminal";
 const DAY_MS: i64 = 86_400_000;
 
-/// A token that is wanted.
+/// Options for a new token.
 #[derive(Args, Debug)]
 pub struct NewToken {
-    /// What the program is called: the name of its account, and of the token.
+    /// Name of the service account and of the token.
     name: String,
-    /// `viewer`, `operator` or `admin`.
+    /// `viewer`, `editor`, `operator`, `admin` or `auditor`.
     #[arg(long, default_value = "viewer")]
     role: String,
     /// `*` for everything, `cluster`, `cluster/namespace`, or `cluster/namespace/ensemble`.
     #[arg(long, default_value = "*")]
     scope: String,
-    /// Days until it ends, 365 at most.
+    /// Days until the token expires, at most 365.
     #[arg(long, default_value = "365")]
     days: String,
 }
@@ -50,7 +50,7 @@ pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
     }
 }
 
-/// The program's account, which may do what its token is to give.
+/// Finds or creates the service account, and binds the role that its token needs.
 async fn program(store: &Store, name: &str, binding: &Binding) -> Result<Uuid> {
     let id = Uuid::now_v7();
     let after = json!({ "account": name, "kind": AccountKind::Service, "binding": binding });
@@ -69,7 +69,7 @@ async fn program(store: &Store, name: &str, binding: &Binding) -> Result<Uuid> {
     let account =
         known.and_then(|(id, _)| Uuid::parse_str(&id.0).ok()).ok_or_else(|| refused("that is a person's name, or it is disabled"))?;
     let bind = AccessChange::Bind { id: Uuid::now_v7(), account, binding: binding.clone() };
-    // What it may do already needs no second binding.
+    // This has no effect if the binding already exists.
     change(store, AuditAction::BindRole, &bind, after).await?;
     Ok(account)
 }

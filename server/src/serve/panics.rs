@@ -1,4 +1,4 @@
-//! Panics in the log, as lines like all others. Whoever is called at night looks for the line that matters.
+//! Writes panics to the log in its usual format, where an on-call engineer will look for them.
 
 use std::{
     backtrace::{Backtrace, BacktraceStatus},
@@ -8,7 +8,7 @@ use std::{
 use menagerie_core::error::said;
 use tracing::error;
 
-/// From now on a panic is a line of the log.
+/// Installs a panic hook that logs each panic as an error.
 pub(super) fn to_log() {
     panic::set_hook(Box::new(|info| {
         let said = said(info.payload());

@@ -1,4 +1,4 @@
-//! What everybody does with their own: sessions, password, tokens. An administrator of everything does the same with other people's.
+//! Form handlers for a user's own sessions, password and tokens. A global administrator can also manage those of other users.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ pub(crate) async fn end_session(
     lead(services.end_session(&cx, &account, &key).await, &cx, &back)
 }
 
-/// What is typed to change the own password.
+/// The form that changes the user's own password.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct PasswordForm {
@@ -35,7 +35,7 @@ pub struct PasswordForm {
     new: SecretString,
 }
 
-/// Changes the own password. All own sessions end with it, so that the way leads to the sign-in page.
+/// Changes the user's password. This ends all their sessions, so they land on the sign-in page.
 pub(crate) async fn change_password(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -44,7 +44,7 @@ pub(crate) async fn change_password(
     lead(services.change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
 }
 
-/// Makes a token.
+/// Creates an API token.
 pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): Extension<OpContext>, request: Request) -> Response {
     let (parts, form) = match read::<TokenForm>(request, &cx).await {
         Ok(read) => read,

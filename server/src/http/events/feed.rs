@@ -1,4 +1,6 @@
-//! What each stream sends next. A feed compares with what it sent, so nothing is sent twice and a lost event costs delay only.
+//! Feeds decide what an event stream sends next.
+//!
+//! A feed compares the current state with what it last sent, so nothing is sent twice and a missed notification only causes a delay.
 
 use std::{convert::Infallible, sync::Arc, time::Duration};
 
@@ -16,31 +18,34 @@ use menagerie_service::Services;
 use serde::Serialize;
 use tokio::time::{Instant, sleep, sleep_until};
 
-/// A browser is told of changes at most so often. Counters and beats do not count: a change that follows them is told at once. A page that
-/// many streams show is made once for all of them, so that this costs little.
+/// The minimum time between two changes sent to a browser.
+///
+/// Counter updates and heartbeats don't count, so a change right after them is sent at once. A short interval is cheap, because a page that
+/// many streams show is built once for all of them.
 const PACE: Duration = Duration::from_millis(50);
-/// Without news, a sign of life so often.
+/// The time between heartbeats while there are no updates.
 const BEAT: Duration = Duration::from_secs(2);
-/// Then the browser comes back and its session is checked again.
+/// The lifetime of a stream. The browser then reconnects, and its session is checked again.
 const LIFE: Duration = Duration::from_secs(300);
 
-/// What a stream is about.
+/// The source of a stream's updates.
 pub(super) trait Feed: Send + 'static {
-    /// What its messages hold.
+    /// The payload of an update.
     type Page: Serialize + Send;
 
-    /// Without a wake-up, looks again so often: counters wake nobody.
+    /// How often to poll without a notification. Counter changes send no notification.
     const LOOK: Duration = BEAT;
 
     /// Forgets what was sent: the next call sends a snapshot.
     fn forget(&mut self);
 
-    /// News since the last call; the snapshot at the first call; `None` when nothing differs.
+    /// Returns the changes since the last call, or `None` if there are none. The first call returns a snapshot.
     fn news(&mut self) -> impl Future<Output = Option<News<Self::Page>>> + Send;
 }
 
-/// A feed as a stream: woken by the board and by changes of access, paced, with what surrounds every page, and with beats. It ends when its
-/// actor could no longer come in.
+/// Serves a feed as a throttled event stream, adding viewer updates and heartbeats.
+///
+/// The stream wakes when statuses, operations or permissions change. It ends when the user is no longer authenticated.
 pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: OpContext, mut feed: F) -> Response {
     let seat = match services.take_seat(&cx) {
         Ok(seat) => seat,
@@ -95,7 +100,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: OpContext, mut feed: 
     (menagerie_api::AT_ONCE, Sse::new(events)).into_response()
 }
 
-/// Counts and clusters beside the page, whenever they differ from what was sent.
+/// Returns the counts and clusters shown around the page, if they changed since they were last sent.
 fn surroundings<P>(services: &Services, cx: &OpContext, sent: &mut Option<Viewer>) -> Option<News<P>> {
     let viewer = services.get_viewer(cx).ok()?;
     (sent.as_ref() != Some(&viewer)).then(|| {
@@ -104,7 +109,7 @@ fn surroundings<P>(services: &Services, cx: &OpContext, sent: &mut Option<Viewer
     })
 }
 
-/// Nothing of its own: only what surrounds the page, and beats.
+/// An empty feed. Its stream carries only viewer updates and heartbeats.
 pub(super) struct PanelFeed;
 
 impl Feed for PanelFeed {
@@ -117,7 +122,7 @@ impl Feed for PanelFeed {
     }
 }
 
-/// One ensemble's page, whole.
+/// The feed of an ensemble page. Each update is the complete page.
 pub(super) struct EnsembleFeed {
     services: Arc<Services>,
     cx: OpContext,
@@ -134,7 +139,7 @@ impl EnsembleFeed {
 impl Feed for EnsembleFeed {
     type Page = EnsemblePage;
 
-    /// A page that was there and may no longer be seen is gone.
+    /// Keeps `sent`, so that a page which the user can no longer view is reported as gone.
     fn forget(&mut self) {}
 
     async fn news(&mut self) -> Option<News<EnsemblePage>> {

@@ -1,4 +1,4 @@
-//! The fleet page: all of it first, then the rows that changed.
+//! The event feed of the fleet page.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -12,7 +12,7 @@ use menagerie_service::Services;
 
 use super::feed::Feed;
 
-/// The fleet page: all of it first, then the rows that changed.
+/// A feed that sends the complete fleet page first, then only changed rows.
 pub(super) struct FleetFeed {
     services: Arc<Services>,
     cx: OpContext,
@@ -49,7 +49,7 @@ fn whole(page: &FleetPage) -> FleetNews {
     FleetNews::Whole(Box::new(page.clone()))
 }
 
-/// Rows that came or went are seen by comparing all of them; of those that stayed, the ones that differ are sent.
+/// Returns the rows that changed, or a snapshot if rows were added or removed.
 fn since(sent: &FleetPage, page: &FleetPage) -> Option<FleetNews> {
     let before: HashMap<&EnsembleName, &FleetRow> = sent.rows.iter().map(|row| (&row.name, row)).collect();
     let stayed = sent.rows.len() == page.rows.len() && page.rows.iter().all(|row| before.contains_key(&row.name));

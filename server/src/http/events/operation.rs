@@ -1,4 +1,4 @@
-//! One operation's page, and a page of the list of operations: whole, whenever they differ.
+//! The event feeds of operation pages. They send the complete page whenever it changes.
 
 use std::{sync::Arc, time::Duration};
 
@@ -12,7 +12,7 @@ use menagerie_service::Services;
 
 use super::feed::Feed;
 
-/// One operation's page, whole.
+/// The feed of one operation's page.
 pub(super) struct OperationFeed {
     services: Arc<Services>,
     cx: OpContext,
@@ -40,7 +40,7 @@ impl Feed for OperationFeed {
             Err(error) if error.kind.status() == 404 => {
                 return self.sent.take().map(|_| News::Gone);
             }
-            // Postgres is away: what was sent stays.
+            // Postgres is unavailable, so the page keeps its content.
             Err(_) => return None,
         };
         let same = self.sent.as_ref().is_some_and(|sent| OperationPage { now: page.now, ..sent.clone() } == page);
@@ -51,7 +51,7 @@ impl Feed for OperationFeed {
     }
 }
 
-/// A page of the list, whole.
+/// The feed of one page of the operation list.
 pub(super) struct OperationsFeed {
     services: Arc<Services>,
     cx: OpContext,

@@ -1,4 +1,4 @@
-//! The znodes on a page, and how their ensemble is. The watches end with the stream.
+//! The event feed of a znode page: its znodes and the ensemble's status. The watches end with the stream.
 
 use std::{sync::Arc, time::Duration};
 
@@ -13,7 +13,7 @@ use tokio::time::{Instant, timeout};
 
 use super::feed::Feed;
 
-/// A beat must not wait for an ensemble that says nothing.
+/// Keeps an unresponsive ensemble from delaying heartbeats.
 const PATIENCE: Duration = Duration::from_secs(2);
 
 pub(super) struct ZnodeFeed {
@@ -36,14 +36,14 @@ impl ZnodeFeed {
 impl Feed for ZnodeFeed {
     type Page = ZnodeNews;
 
-    /// A page that was there and may no longer be seen is gone.
+    /// Keeps `sent`, so that a page which the user can no longer view is reported as gone.
     fn forget(&mut self) {}
 
     async fn news(&mut self) -> Option<News<ZnodeNews>> {
         let seen = self.cx.authorize_at(Verb::ZnodeRead, &self.name, &self.page.path).and_then(|()| self.services.status_of(&self.name));
         let Ok(status) = seen else { return self.sent.take().map(|_| News::Gone) };
         if self.asked.is_none_or(|asked| asked.elapsed() >= Self::LOOK) {
-            // While no member tells, what was known stays.
+            // Keep the last known state while no member responds.
             if let Ok(Ok(now)) = timeout(PATIENCE, self.services.znode_now(&self.cx, &self.name, &mut self.page)).await {
                 (self.now, self.moved) = now;
             }

@@ -1,4 +1,4 @@
-//! Forms of alerts. Each leads back to its page.
+//! Form handlers for alerts. Each redirects back to its page.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use menagerie_service::Services;
 
 use crate::http::access::{lead, lead_with};
 
-/// Takes an alert on.
+/// Acknowledges an alert.
 pub(crate) async fn acknowledge(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -58,7 +58,7 @@ pub(crate) async fn set_threshold(
     lead(set, &cx, &routes::alert_rules(&kept))
 }
 
-/// Removes one.
+/// Removes a threshold.
 pub(crate) async fn remove_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -67,7 +67,7 @@ pub(crate) async fn remove_threshold(
     lead(services.remove_threshold(&cx, &id).await, &cx, &routes::alert_rules(&ThresholdForm::default()))
 }
 
-/// Sends a test; the list of deliveries says what became of it.
+/// Sends a test notification. The result appears in the delivery list.
 pub(crate) async fn test_receiver(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! Forms of an ensemble's backups.
+//! Form handlers for an ensemble's backups.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use menagerie_service::Services;
 
 use crate::http::access::{lead, lead_with};
 
-/// Begins a backup.
+/// Starts a backup.
 pub(crate) async fn back_up(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -24,7 +24,7 @@ pub(crate) async fn back_up(
     lead(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
-/// Begins a restore.
+/// Starts a restore.
 pub(crate) async fn restore_backup(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -34,7 +34,7 @@ pub(crate) async fn restore_backup(
     lead_with(services.restore_backup(&cx, &name, &form).await.map(drop), &cx, &routes::backups(&name), &form.reason)
 }
 
-/// Answers with a member's snapshot.
+/// Responds with a member's snapshot as a download.
 pub(crate) async fn take_snapshot(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

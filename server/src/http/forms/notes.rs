@@ -1,4 +1,4 @@
-//! Forms of what people note: findings that they accept, views of the fleet, and bookmarks.
+//! Form handlers for accepted findings, saved fleet views and bookmarks.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ use crate::http::access::{lead, lead_with};
 
 type Pairs = Form<Vec<(String, String)>>;
 
-/// Accepts a finding of each ensemble that was chosen.
+/// Accepts a finding for each selected ensemble.
 pub(crate) async fn accept_findings(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -39,7 +39,7 @@ pub(crate) async fn accept_findings(
     lead_with(accepted.await, &cx, &routes::findings(), &form.reason)
 }
 
-/// Lets a finding count again.
+/// Reopens an accepted finding.
 pub(crate) async fn reopen_finding(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -55,7 +55,7 @@ pub(crate) async fn reopen_finding(
     lead(reopened.await, &cx, &routes::findings())
 }
 
-/// A view with its name.
+/// The form that saves a named view.
 #[derive(Deserialize)]
 pub struct ViewForm {
     #[serde(default)]
@@ -78,7 +78,7 @@ pub(crate) async fn save_view(
     lead(saved, &cx, &page)
 }
 
-/// Removes one.
+/// Removes a saved view.
 pub(crate) async fn remove_view(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -87,7 +87,7 @@ pub(crate) async fn remove_view(
     lead(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
 }
 
-/// Bookmarks the znode of a page, or removes any bookmark, and leads back to that page.
+/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page.
 pub(crate) async fn bookmark_znode(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -99,7 +99,6 @@ pub(crate) async fn bookmark_znode(
     lead(services.bookmark_znode(&cx, &name, if is_set { &here } else { &removed }, is_set).await, &cx, &routes::znode(&name, &here))
 }
 
-/// The ensembles that were ticked.
 fn chosen(pairs: &[(String, String)]) -> Vec<EnsembleName> {
     let named = pairs.iter().filter(|(name, _)| name == "on").filter_map(|(_, value)| value.parse().ok());
     named.filter_map(|scope| if let Scope::Ensemble(name) = scope { Some(name) } else { None }).collect()

@@ -1,4 +1,4 @@
-//! What is there of ZooKeeper beside the ensembles that are shown: volumes are deleted, StatefulSets shown and hidden.
+//! The form handler for ZooKeeper objects outside the listed ensembles: deletes volumes, and shows or hides StatefulSets.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use menagerie_service::Services;
 
 use super::Confirm;
 
-/// Confirms a deed.
+/// Confirms an action on an object.
 pub(crate) async fn object(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! The form of another pod template.
+//! The form handler for pod template changes.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use menagerie_service::Services;
 
 use super::{EnsemblePath, lead, sent};
 
-/// Confirms another pod template: the whole form, and the confirmation.
+/// Confirms a pod template change. The request contains both the template form and the confirmation.
 pub(crate) async fn pod_template(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

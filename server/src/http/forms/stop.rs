@@ -1,4 +1,4 @@
-//! Forms that end an ensemble, its service, or what is left of a member, by a name typed, and the one that starts it again.
+//! Form handlers that stop, start or delete an ensemble, or replace a member.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use menagerie_service::Services;
 
 use super::{Confirm, EnsemblePath, lead};
 
-/// Confirms a stop, by the ensemble's name typed.
+/// Confirms a stop. The user must type the ensemble's name.
 pub(crate) async fn stop(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -36,20 +36,20 @@ pub(crate) async fn start(
     lead(asked, &cx, |kind| routes::start(&name).with_problem(kind, &form.reason))
 }
 
-/// Confirms that a member is replaced, by its pod's name typed.
+/// Confirms a member replacement. The user must type the pod's name.
 pub(crate) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
     Path(name): EnsemblePath,
     Form(form): Form<Confirm>,
 ) -> Response {
-    // A word that is no member's id is that of none, and refused as such.
+    // An unparsable ID becomes 0, and is refused as an unknown member.
     let myid = form.member.trim().parse().unwrap_or_default();
     let asked = services.request_typed(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await;
     lead(asked, &cx, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason))
 }
 
-/// Confirms a deletion, by the ensemble's name typed.
+/// Confirms a deletion. The user must type the ensemble's name.
 pub(crate) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,7 @@
-//! Znodes from a file. It is uploaded once: what was checked goes on as text within the page, so that it can be confirmed at any replica and without scripts.
+//! The form handler for importing znodes from a file.
+//!
+//! The file is uploaded once. The preview page embeds its content as text, so the import can be confirmed on any replica and without
+//! scripts.
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -36,7 +39,7 @@ use crate::http::{AppState, multipart, ui};
 
 const NAMED_SKIPPED: usize = 10;
 
-/// What both forms of the page send.
+/// The fields of the upload form and the confirmation form.
 #[derive(Default)]
 struct Sent {
     /// The file as JSON lines.
@@ -46,13 +49,13 @@ struct Sent {
     /// Entries that replace hidden digests.
     acl: String,
     replace: bool,
-    /// Only with what was checked before.
+    /// Set only by the confirmation form.
     reason: Option<String>,
     chosen: HashSet<ZnodePath>,
     only_chosen: bool,
 }
 
-/// Checks a file, or imports one that was checked.
+/// Previews an uploaded file, or imports one that was previewed.
 pub(crate) async fn import_znodes(
     State(state): State<AppState>,
     Extension(cx): Extension<OpContext>,
@@ -123,7 +126,7 @@ async fn read(request: Request) -> Result<Sent> {
 }
 
 fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFault> {
-    // The confirmation brings the lines back with CRLF, so they need room to grow.
+    // The confirmation form sends the lines back with CRLF, so allow for growth.
     let file = import_file::read(bytes, Limits { in_memory: FILE, total: 2 * FILE as u64 })?;
     sent.skipped = file.skipped.into_iter().take(NAMED_SKIPPED).collect();
     for znode in file.znodes {
@@ -135,7 +138,7 @@ fn read_file(bytes: &[u8], sent: &mut Sent) -> std::result::Result<(), ZnodeFaul
     Ok(())
 }
 
-/// The znodes of the lines, below another path where one is given.
+/// Parses the lines into records, and moves them below the target path if one is given.
 fn records(sent: &Sent) -> Result<Vec<Record>> {
     let mut records = sent.lines.lines().map(|line| menagerie_api::record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &substitute_acl(&sent.acl)?)?;

@@ -1,4 +1,6 @@
-//! Forms that change znodes. What was typed may be a megabyte, which no address carries: a refusal is the answer itself, the same page with everything in it.
+//! Form handlers that change znodes.
+//!
+//! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
 
 use std::sync::Arc;
 
@@ -26,7 +28,7 @@ use menagerie_service::znode::{Confirmed, invalid};
 use super::sent;
 use crate::http::{AppState, multipart, ui};
 
-/// A form that was refused, for the page that it stands on.
+/// A rejected form and its error, used to render the form's page again.
 #[derive(Clone, Debug)]
 pub struct Attempt {
     pub form: ZnodeForm,
@@ -72,7 +74,7 @@ pub(crate) async fn change_znode(
     }
 }
 
-/// Writes znodes that were ticked from one tree into the other.
+/// Copies the selected znodes from one compared tree to the other.
 pub(crate) async fn carry_znodes(
     State(services): State<Arc<menagerie_service::Services>>,
     Extension(cx): Extension<OpContext>,
@@ -106,7 +108,7 @@ pub(crate) async fn undo_znode_change(
     }
 }
 
-/// Leads to a znode after a change, with a warning if sequence counters were lost.
+/// Redirects to a znode after a change, with a warning if sequence counters were lost.
 pub(super) fn show_changed(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
     redirect_with_warning(&routes::znode(name, path.as_str()), counters_behind)
 }
@@ -117,9 +119,9 @@ fn redirect_with_warning(page: &routes::Address, counters_behind: &[ZnodePath]) 
     Redirect::to(&page.with_problem(&warning, "")).into_response()
 }
 
-/// The fields of a form, and the file where one was chosen.
+/// Parses the form, and the uploaded file if there is one.
 async fn read(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
-    // Without a file a plain form does.
+    // A form without a file may be URL-encoded.
     if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
         DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
         let form = Form::<ZnodeForm>::from_request(request, &()).await;

@@ -1,4 +1,4 @@
-//! The forms of operators: a new one as it was reviewed, and changes of those that are there.
+//! Form handlers that create and change operators.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ use serde::Deserialize;
 
 use super::{Confirm, again, back};
 
-/// What the review page sends: the whole form, and the confirmation.
+/// The form of the review page: the new operator's fields and the confirmation.
 #[derive(Deserialize)]
 pub struct ConfirmNew {
     #[serde(flatten)]
@@ -33,7 +33,7 @@ pub struct ConfirmNew {
     seen: String,
 }
 
-/// Makes one.
+/// Creates an operator.
 pub(crate) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -44,7 +44,7 @@ pub(crate) async fn create(
     let confirmed = Confirmed { reason: &reason, seen: Some(&seen), typed: None };
     match services.create_operator(&cx, &form, confirmed).await {
         Ok(settled) => lead(OperatorDeed::Create, &form.namespace, &form.name, settled),
-        // It is made: its row says what became of it.
+        // The operator was created, so its row shows its state.
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoCluster { .. }) => {
             back(error, &cx, &routes::packages())
         }
@@ -52,7 +52,7 @@ pub(crate) async fn create(
     }
 }
 
-/// Changes one.
+/// Changes an operator.
 pub(crate) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

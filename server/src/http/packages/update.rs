@@ -1,4 +1,4 @@
-//! The form that gives an ensemble another package, or takes that back.
+//! The form handler that updates an ensemble's package, or withdraws a requested update.
 
 use std::sync::Arc;
 
@@ -14,17 +14,17 @@ use menagerie_routes as routes;
 use menagerie_service::{Services, package::ConfirmedUpdate};
 use serde::Deserialize;
 
-/// What the page sends.
+/// The confirmation form for a package update.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Confirm {
     reason: String,
     seen: String,
-    /// `yes` to take back what was asked for.
+    /// `yes` to withdraw the requested update.
     back: String,
 }
 
-/// Confirms it. Success leads to the ensemble, whose page shows what came of it.
+/// Confirms the update. Success redirects to the ensemble's page, which shows the outcome.
 pub(crate) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

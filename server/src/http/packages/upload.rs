@@ -1,4 +1,4 @@
-//! Reading the forms that carry an archive.
+//! Parses the forms that upload a package archive.
 
 use axum::{extract::Request, http::request::Parts, response::Response};
 use menagerie_api::{problem, problem::problem};
@@ -6,7 +6,7 @@ use menagerie_core::context::OpContext;
 
 use crate::http::multipart;
 
-/// What either form of the page that publishes sends: a file to be checked, or what was checked with a reason.
+/// The fields of both publish forms: a file to check, or the checked archive (as base64) with a reason.
 #[derive(Default)]
 pub struct Upload {
     pub archive: Vec<u8>,
@@ -15,7 +15,7 @@ pub struct Upload {
     pub replaces: String,
 }
 
-/// The form of a request, and the rest of it, which asks for the page that the form stands on.
+/// Parses the form. Also returns the request head, which is needed to render the form's page.
 pub(crate) async fn read(request: Request, cx: &OpContext) -> Result<(Parts, Upload), Response> {
     let (parts, body) = request.into_parts();
     let fields = multipart::fields(Request::from_parts(parts.clone(), body)).await;

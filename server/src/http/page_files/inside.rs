@@ -1,4 +1,4 @@
-//! Files that are in the program: style, fonts and mark always, scripts where it was built with them (`build.rs`).
+//! Assets embedded in the binary: always the styles, fonts and logo, and the scripts if the build had them (see `build.rs`).
 
 use std::{borrow::Cow, sync::LazyLock};
 
@@ -19,10 +19,10 @@ struct Style;
 #[allow_missing = true]
 struct Scripts;
 
-/// Neighbours that were compressed when the page was built, the smaller ones first.
+/// The encodings and suffixes of files that were precompressed at build time, smallest first.
 const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
-/// All style sheets as one, in the order in which the first one names them.
+/// All style sheets, concatenated in the order in which `main.css` imports them.
 static STYLE: LazyLock<File> = LazyLock::new(|| {
     let text = |path: &str| Style::get(path).map_or_else(String::new, |file| String::from_utf8_lossy(&file.data).into_owned());
     let parts = text("main.css");
@@ -47,7 +47,7 @@ impl From<EmbeddedFile> for File {
     }
 }
 
-/// Whether the program holds a file, by its address without the first slash.
+/// Returns whether a file is embedded. `path` is its URL path without the leading slash.
 pub fn has(path: &str) -> bool {
     find(path).is_some()
 }
@@ -60,7 +60,7 @@ fn find(path: &str) -> Option<File> {
     }
 }
 
-/// One file; whoever has it already is told so.
+/// Serves a file, or responds with 304 if the client's ETag matches.
 pub(crate) async fn answer(uri: Uri, headers: HeaderMap) -> Response {
     let path = uri.path().trim_start_matches('/');
     let Some(plain) = find(path) else { return StatusCode::NOT_FOUND.into_response() };

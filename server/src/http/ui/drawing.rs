@@ -1,6 +1,8 @@
-//! One task draws a page. By itself the runtime of pages starts a task for each thing that a page waits for, and two of them, on two threads, can wait for each
-//! other's locks for ever, and with them whatever else these threads were to do: on two cores the whole panel. So what a page starts is polled here with the
-//! page, on one thread at a time, and goes with it when whoever asked hangs up.
+//! An executor that renders each page on a single task.
+//!
+//! By default Leptos spawns a task for everything that a page awaits. Two such tasks on different threads can deadlock on each other's
+//! locks and block their threads, which on two cores stops the entire server. This executor polls a page's tasks together with the page, on
+//! one thread at a time, and drops them when the client disconnects.
 
 use std::{
     cell::RefCell,
@@ -17,11 +19,11 @@ use axum::{
 use futures::{FutureExt, Stream, StreamExt, future::poll_fn, stream::FuturesUnordered};
 
 thread_local! {
-    /// What the page that this thread polls has started meanwhile; `None` while it polls none.
+    /// The tasks spawned by the page that this thread is polling, or `None` if it isn't polling one.
     static STARTED: RefCell<Option<Vec<PinnedFuture<()>>>> = const { RefCell::new(None) };
 }
 
-/// Whom the runtime of pages asks to start something.
+/// The Leptos executor. It attaches each spawned task to the page being polled.
 struct WithItsPage;
 
 impl CustomExecutor for WithItsPage {
@@ -45,18 +47,18 @@ impl CustomExecutor for WithItsPage {
     fn poll_local(&self) {}
 }
 
-/// From now on each page is drawn by one task. To be called before the runtime of pages is first used, which would choose for itself.
+/// Installs the executor. Must be called before Leptos is first used, or Leptos installs its own.
 pub(super) fn by_one_task() {
-    // Whoever comes second in a process finds it done.
+    // This fails harmlessly if the process has already installed it.
     drop(Executor::init_custom_executor(WithItsPage));
 }
 
-/// What a page has started and what is not done yet.
+/// The unfinished tasks of a page.
 #[derive(Default)]
 struct Tasks(FuturesUnordered<PinnedFuture<()>>);
 
 impl Tasks {
-    /// Polls the page, and while it waits, what it has started: that is what it waits for.
+    /// Polls the page and, if it is pending, the tasks that it is waiting for.
     fn poll_with<T>(&mut self, cx: &mut Context<'_>, page: impl FnOnce(&mut Context<'_>) -> Poll<T>) -> Poll<T> {
         let _outer = Outer(STARTED.replace(Some(Vec::new())));
         let polled = page(cx);
@@ -67,7 +69,7 @@ impl Tasks {
         polled
     }
 
-    /// Takes what was started since the last look, and says whether there was any. One that panics ends alone, as it would by itself.
+    /// Collects newly spawned tasks and returns whether there were any. A panic ends only its own task, as with `tokio::spawn`.
     fn take_started(&mut self) -> bool {
         let started = STARTED.replace(Some(Vec::new())).unwrap_or_default();
         let any = !started.is_empty();
@@ -76,7 +78,7 @@ impl Tasks {
     }
 }
 
-/// What was there before a page was polled, put back also where that panics: whoever comes next on this thread starts nothing in vain.
+/// Restores the previous value of `SPAWNED`, even after a panic, so that tasks spawned later on this thread aren't lost.
 struct Outer(Option<Vec<PinnedFuture<()>>>);
 
 impl Drop for Outer {
@@ -85,7 +87,7 @@ impl Drop for Outer {
     }
 }
 
-/// The rest of a page, on its way. What it has started is let go first: it reads what the page keeps.
+/// The streamed body of a page. `tasks` must be dropped first, because they read state that the page owns.
 struct Rest {
     tasks: Tasks,
     page: BodyDataStream,
@@ -100,7 +102,7 @@ impl Stream for Rest {
     }
 }
 
-/// Draws a page, by one task from its first look to its last byte.
+/// Renders a page on one task, from its first poll to its last byte.
 pub(super) async fn drawn(page: impl Future<Output = Response>) -> Response {
     let (mut tasks, mut page) = (Tasks::default(), pin!(page));
     let answer = poll_fn(|cx| tasks.poll_with(cx, |cx| page.as_mut().poll(cx))).await;

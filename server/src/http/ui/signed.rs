@@ -1,4 +1,4 @@
-//! The services bound to one person: the trait `Backend`, line by line.
+//! Implements the pages' `Backend` trait by calling the services as one user.
 
 use std::{sync::Arc, time::Duration};
 
@@ -60,21 +60,21 @@ use tokio::time::sleep;
 
 use crate::http::forms::Attempt;
 
-/// So often the list beside a new secret is read again, each time after this pause.
+/// Retry count and delay for a page that shows a new secret.
 const AGAIN: u8 = 5;
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// What one signed-in person may ask.
+/// The backend for one request of a signed-in user.
 pub struct Signed {
     pub services: Arc<Services>,
     pub cx: OpContext,
-    /// A secret that this very request made.
+    /// A secret that this request created.
     pub fresh: Option<Fresh>,
-    /// An archive that this very request brought.
+    /// The review of an archive that this request uploaded.
     pub reviewed: Option<Reviewed>,
-    /// Znodes that this very request brought.
+    /// The preview of znodes that this request uploaded.
     pub import: Option<ImportFound>,
-    /// A change of a znode that this very request asked for, and that was refused.
+    /// A znode change that this request submitted and that was rejected.
     pub attempt: Option<Attempt>,
 }
 
@@ -83,7 +83,7 @@ impl Signed {
         answer.map_err(|error| problem::log(error, &self.cx.request_id))
     }
 
-    /// A page that shows a secret which nobody can show again: Postgres may have been too busy for the list beside it.
+    /// Runs `read`, retrying if the page shows a one-time secret. A busy Postgres must not fail the only page that can show it.
     async fn with_secret<T, F>(&self, read: impl Fn() -> F + Send) -> Result<T, AppError>
     where
         T: Send,
@@ -112,7 +112,7 @@ impl Backend for Signed {
         self.told(self.services.get_ensemble(&self.cx, &name).await)
     }
     async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery) -> Result<ZnodePage, AppError> {
-        // The path field also takes text that contains a path, and text to search for.
+        // The path field also accepts text that contains a path, and search text.
         let redirect = match pasted(ZnodePath::asked(&query.path)) {
             Some(path) => (path.as_str() != ZnodePath::asked(&query.path)).then(|| routes::znode(&name, path.as_str())),
             None if query.path.starts_with('/') => None,

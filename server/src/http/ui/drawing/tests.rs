@@ -15,8 +15,8 @@ use tokio::{task, time::sleep};
 use super::*;
 use crate::http::ui::addresses;
 
-/// A part of a page that reads something, for a moment on a thread of its own; `at_once` counts those that are read at the same time, and `most` keeps the
-/// highest count.
+/// Builds a component whose resource briefly waits for a blocking thread. `active` counts the resources being polled at once, and `peak`
+/// records the maximum.
 fn part(at_once: Arc<AtomicUsize>, most: Arc<AtomicUsize>) -> impl IntoView {
     let read = Resource::new_blocking(
         || (),
