@@ -1,11 +1,13 @@
-//! Answers as every member of the fleet, at any address of 127.64.0.0/13 that has a member: four-letter commands and sessions at the client port, and
-//! the AdminServer, which keeps its connections open as Jetty does.
+//! Simulates every member of the fleet, each at its own address in 127.64.0.0/13.
+//!
+//! The client port serves four-letter commands and sessions. The AdminServer keeps connections open, as Jetty does.
 
 mod answers;
 mod session;
 
 use std::{io, net::SocketAddr, sync::Arc};
 
+use answers::Answers;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -16,9 +18,8 @@ use crate::{
     Outcome,
     fleet::{ADMIN_PORT, CLIENT_PORT, Member},
 };
-use answers::Answers;
 
-/// Answers until killed.
+/// Serves until the process is killed.
 pub async fn serve(with_admin_servers: bool) -> Outcome {
     let files = getrlimit(Resource::Nofile);
     setrlimit(Resource::Nofile, Rlimit { current: files.maximum, ..files })?;
@@ -34,7 +35,7 @@ pub async fn serve(with_admin_servers: bool) -> Outcome {
         let Some(member) = Member::at(*address.ip()) else { continue };
         let answers = answers.clone();
         tokio::spawn(async move {
-            // Whoever leaves before the answer does not want it.
+            // Clients may disconnect before they get the response.
             let _ = if is_admin { admin(&answers, member, stream).await } else { client(&answers, member, stream).await };
         });
     }
@@ -57,7 +58,7 @@ async fn client(answers: &Answers, member: Member, mut stream: TcpStream) -> io:
     stream.shutdown().await
 }
 
-/// A request is so short that it comes in one piece.
+/// Serves an AdminServer connection. Requests are short enough to arrive in one read.
 async fn admin(answers: &Answers, member: Member, mut stream: TcpStream) -> io::Result<()> {
     let mut request = [0; 256];
     while let read @ 1.. = stream.read(&mut request).await? {

@@ -1,34 +1,34 @@
-//! The shape of the fleet. Everything follows from an ensemble's number, and the number from a member's address, so that the farm knows whom
-//! it speaks for without being told.
+//! The layout of the simulated fleet.
+//!
+//! Everything is derived from an ensemble's number, and the number from a member's IP address, so the farm needs no configuration.
 
 use std::net::Ipv4Addr;
 
 use crate::size::size;
 
-/// The members' client port, and their AdminServer's: not ZooKeeper's own, which a real server of this machine may have.
+/// The client and AdminServer ports differ from ZooKeeper's defaults, which a real server on this machine may be using.
 pub const CLIENT_PORT: u16 = 12_181;
 pub const ADMIN_PORT: u16 = 18_080;
 
-/// Ensembles that share the second number of their address.
+/// The number of ensembles that share the second octet of their addresses.
 const PER_NETWORK: u16 = 200;
 const FIRST_NETWORK: u16 = 64;
 
-/// One ensemble.
+/// An ensemble, identified by its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ensemble(pub u16);
 
 impl Ensemble {
-    /// All of them.
     pub fn all() -> impl Iterator<Item = Self> {
         (0..size().ensembles).map(Self)
     }
 
-    /// Five, three and seven members in turn: a thousand ensembles have five thousand.
+    /// Returns the member count. It cycles through 5, 3 and 7, so 1,000 ensembles have 5,000 members.
     pub const fn size(self) -> u8 {
         [5, 3, 7][self.0 as usize % 3]
     }
 
-    /// Twenty ensembles a namespace.
+    /// Returns the namespace. The full fleet has 20 ensembles in each.
     pub fn namespace(self) -> String {
         format!("team-{:02}", self.0 % 50)
     }
@@ -45,12 +45,12 @@ impl Ensemble {
         (self.0 % self.size() as u16) as u8
     }
 
-    /// The first three numbers of its members' addresses; the fourth is the ordinal.
+    /// Returns the first three octets of the members' addresses. The fourth is the ordinal.
     pub fn network(self) -> String {
         format!("127.{}.{}", FIRST_NETWORK + self.0 / PER_NETWORK, self.0 % PER_NETWORK)
     }
 
-    /// Every fiftieth has a member that does not serve, and some others one that lags.
+    /// Returns the role of the unhealthy member, if any: 2% of ensembles have one that isn't serving, and 1% have one that lags.
     const fn trouble(self) -> Option<Part> {
         match self.0 % 100 {
             7 | 57 => Some(Part::Out),
@@ -59,13 +59,12 @@ impl Ensemble {
         }
     }
 
-    /// Whether all of it is as it should be.
     pub const fn is_well(self) -> bool {
         self.trouble().is_none()
     }
 }
 
-/// What a member plays.
+/// The behaviour of a simulated member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Leads,
@@ -74,7 +73,6 @@ pub enum Part {
     Out,
 }
 
-/// One member.
 #[derive(Clone, Copy, Debug)]
 pub struct Member {
     pub ensemble: Ensemble,
@@ -82,7 +80,6 @@ pub struct Member {
 }
 
 impl Member {
-    /// Whose address that is.
     pub fn at(address: Ipv4Addr) -> Option<Self> {
         let [127, network, place, ordinal] = address.octets() else { return None };
         let number = u16::from(network).checked_sub(FIRST_NETWORK)? * PER_NETWORK + u16::from(place);

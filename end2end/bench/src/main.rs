@@ -1,5 +1,7 @@
-//! What `make bench` runs: a fleet of a thousand ensembles that are nothing but objects and addresses, and the figures of a panel that shows it.
-//! It knows the panel by its addresses only and is no part of it.
+//! The benchmark behind `make bench`: measures Menagerie with a simulated fleet of 1,000 ensembles.
+//!
+//! `objects` creates the Kubernetes objects of each `Ensemble`, `farm` responds for its members, and `measure` fills a `Report`. The
+//! benchmark treats Menagerie as a black box and must not depend on its crates.
 
 mod farm;
 mod fleet;
@@ -12,14 +14,14 @@ use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
 
-/// Whatever went wrong: whoever runs this reads it and looks at the logs.
+/// Any error. Errors are only printed, and the logs have the details.
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 type Outcome<T = ()> = Result<T, Failure>;
 
-/// The figures of a panel with a thousand ensembles.
+/// Benchmarks Menagerie with 1,000 ensembles.
 #[derive(Debug, Parser)]
 struct Cli {
-    /// A small fleet and short measurements, whose figures mean nothing.
+    /// Use a small fleet and short measurements. The results are meaningless.
     #[arg(long, global = true)]
     smoke: bool,
     #[command(subcommand)]
@@ -28,30 +30,30 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Answers as every member of the fleet.
+    /// Simulates every member of the fleet.
     Farm {
-        /// As members whose AdminServer is switched off.
+        /// Simulate members with the AdminServer disabled.
         #[arg(long)]
         without_admin_servers: bool,
     },
-    /// Makes the fleet's objects and waits until every pod runs.
+    /// Creates the fleet's objects and waits until every pod is running.
     Fleet {
         /// The node's kubeconfig.
         #[arg(long)]
         kubeconfig: PathBuf,
     },
-    /// Fills the wide znodes of a real ensemble.
+    /// Creates the test znodes in a real ensemble.
     Znodes {
-        /// Its `HOST:PORT`.
+        /// The ensemble's `HOST:PORT`.
         zookeeper: String,
     },
-    /// Starts a panel, measures it and prints the table.
+    /// Starts Menagerie, measures it and prints the results.
     Measure(Box<measure::Arguments>),
 }
 
 #[tokio::main]
 async fn main() -> Outcome {
-    // A second installation is refused, which is as good.
+    // Fails only if a provider is already installed.
     drop(rustls::crypto::ring::default_provider().install_default());
     let cli = Cli::parse();
     if cli.smoke {

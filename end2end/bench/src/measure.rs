@@ -1,4 +1,4 @@
-//! The figures, each beside what it is compared with, in one run on one machine.
+//! Runs the measurements and their baselines together, on one machine.
 
 mod baseline;
 mod changes;
@@ -17,24 +17,24 @@ mod wide;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-
-use crate::Outcome;
 use panel::{Panel, Visitor};
 use report::Report;
 
-/// What is measured, and with what.
+use crate::Outcome;
+
+/// The server to measure and the tools to use.
 #[derive(Args, Debug)]
 pub struct Arguments {
-    /// The panel's binary.
+    /// The `menagerie` binary.
     #[arg(long)]
     panel: PathBuf,
-    /// Its configuration.
+    /// Menagerie's configuration file.
     #[arg(long)]
     config: PathBuf,
-    /// Where it listens.
+    /// The URL at which Menagerie listens.
     #[arg(long)]
     url: String,
-    /// Its database.
+    /// The URL of Menagerie's database.
     #[arg(long, env = "BENCH_DATABASE")]
     database: String,
     /// A file with the first administrator's password.
@@ -46,18 +46,18 @@ pub struct Arguments {
     /// `HOST:PORT` of the ensemble with the wide znodes.
     #[arg(long)]
     zookeeper: String,
-    /// A Python that has kazoo.
+    /// A Python interpreter with kazoo installed.
     #[arg(long)]
     python: PathBuf,
-    /// Folders and archives with the Java client.
+    /// The classpath of ZooKeeper's Java client.
     #[arg(long)]
     classpath: String,
-    /// Only these figures; all without it.
+    /// Run only these measurements. By default, all are run.
     #[arg(long, value_delimiter = ',')]
     only: Vec<Figures>,
 }
 
-/// Families of figures.
+/// A group of related measurements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Figures {
     Start,
@@ -70,7 +70,7 @@ enum Figures {
     History,
 }
 
-/// Measures one after the other and prints the table.
+/// Runs the selected measurements in order and prints the report.
 pub async fn run(arguments: Arguments) -> Outcome {
     println!(
         "{} processes ran or waited for a core in the last minute; panel, load and Kubernetes share this machine",
@@ -78,7 +78,7 @@ pub async fn run(arguments: Arguments) -> Outcome {
     );
     let wanted = |figures| arguments.only.is_empty() || arguments.only.contains(&figures);
     let mut report = Report::default();
-    // The first start makes the tables, the administrator and the token: it is not measured.
+    // The first start isn't measured, because it creates the tables, the administrator and the token.
     let mut panel = Panel::start(&arguments, panel::UNHURRIED)?;
     let visitor = Visitor::sign_in(&panel, &arguments).await?;
     if wanted(Figures::Start) {

@@ -1,4 +1,4 @@
-//! The fleet's objects: fake nodes, namespaces, and a StatefulSet with its headless Service for every ensemble. KWOK plays the kubelet.
+//! The fleet's Kubernetes objects: fake nodes, namespaces, and a StatefulSet and headless Service per ensemble. KWOK simulates the kubelet.
 
 use std::{fmt::Debug, path::Path, time::Duration};
 
@@ -21,17 +21,17 @@ use crate::{
 };
 
 const NODES: u16 = 50;
-/// What KWOK's stage takes the pod's address from: `pods.yaml`.
+/// The annotation from which the KWOK stage in `pods.yaml` derives a pod's IP address.
 const ADDRESS: &str = "bench.menagerie.dev/network";
 const AT_ONCE: usize = 16;
 
-/// A client of the node.
+/// Builds a client for the local cluster.
 pub async fn client(kubeconfig: &Path) -> Outcome<Client> {
     let config = Config::from_custom_kubeconfig(Kubeconfig::read_from(kubeconfig)?, &KubeConfigOptions::default()).await?;
     Ok(Client::try_from(config)?)
 }
 
-/// Makes what is not there yet, and waits until every pod runs.
+/// Creates any missing objects and waits until every pod is running.
 pub async fn make(kubeconfig: &Path) -> Outcome {
     let client = client(kubeconfig).await?;
     let (nodes, namespaces) = (Api::<Node>::all(client.clone()), Api::<Namespace>::all(client.clone()));

@@ -1,25 +1,25 @@
-//! How large and how long a run is.
+//! The size and duration of a run.
 
 use std::{sync::OnceLock, time::Duration};
 
-/// Every number that differs between a measurement and a smoke run.
+/// The parameters that differ between a full run and a smoke run.
 #[derive(Debug)]
 pub struct Size {
     pub ensembles: u16,
-    /// The children of each of the two wide znodes.
+    /// The number of children of each of the two wide znodes.
     pub wide_znodes: [usize; 2],
-    /// The children of a znode at each depth of the tree: many small families, as Kafka's topics are.
+    /// The fan-out at each depth of the tree. It has many small subtrees, like Kafka's topics.
     pub tree: [usize; 3],
     pub imported_znodes: usize,
-    /// `bench.sh` writes that many.
+    /// The number of lines that `bench.sh` logs.
     pub log_lines: usize,
     pub streams: usize,
     pub deleted_pods: usize,
     /// The length of one round of load, in seconds.
     pub load_s: u16,
-    /// After this time every ensemble's configuration has been read, and the memory of the start is given back.
+    /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
     pub settle: Duration,
-    /// How long the server is watched at rest. History is written once a minute.
+    /// How long the idle server is measured. History is written once a minute.
     pub at_rest: Duration,
 }
 

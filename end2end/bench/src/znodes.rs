@@ -1,11 +1,11 @@
-//! Two wide znodes and a tree on a real member.
+//! Test data on a real member: two wide znodes and a tree.
 
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriter};
 
 use crate::{Outcome, size::size};
 
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
-/// Creates in one transaction: far below the megabyte that a request may have.
+/// Znodes per transaction, which keeps a request far below ZooKeeper's 1 MB limit.
 const BATCH: usize = 1_000;
 
 /// The root of the tree.
@@ -22,13 +22,13 @@ pub fn tree_znodes() -> usize {
     1 + branches * (1 + twigs * (1 + leaves))
 }
 
-/// Makes the children that are not there yet.
+/// Creates any missing znodes.
 pub async fn fill(zookeeper: &str) -> Outcome {
     let client = Client::connect(zookeeper).await?;
     for (parent, count) in &wide() {
         client.mkdir(parent, &PERSISTENT).await?;
         let there = client.list_children(parent).await?.len();
-        // Batches are whole or absent, so what is missing starts at a batch's edge.
+        // Batches are atomic, so the missing children start at a batch boundary.
         for start in (there..*count).step_by(BATCH) {
             batch(&client, parent, start..(start + BATCH).min(*count)).await?;
         }
@@ -53,7 +53,7 @@ pub async fn fill(zookeeper: &str) -> Outcome {
     Ok(())
 }
 
-/// Of ten values eight are short, one has a kilobyte, and one four: 600 bytes on the average.
+/// Returns the data of a znode. Of every ten values, eight are short, one is 1 kB and one is 4 kB: 600 bytes on average.
 fn data(index: usize) -> Vec<u8> {
     let length = match index % 10 {
         0 => 4_000,
@@ -63,7 +63,7 @@ fn data(index: usize) -> Vec<u8> {
     br#"{"retries": 3, "timeout": "30s"} "#.iter().copied().cycle().take(length).collect()
 }
 
-/// Takes away what an import made.
+/// Deletes an imported znode and its children.
 pub async fn remove(client: &Client, parent: &str) -> Outcome {
     let names = client.list_children(parent).await?;
     for names in names.chunks(BATCH) {
@@ -91,7 +91,7 @@ async fn commit(mut writer: MultiWriter<'_>) -> Outcome {
     }
 }
 
-/// A child made and deleted, so that nobody's list of the names is the present one.
+/// Creates and deletes a child, which invalidates any cached list of children.
 pub async fn stir(client: &Client, parent: &str) -> Result<(), Error> {
     let path = format!("{parent}/stirred");
     client.create(&path, b"", &PERSISTENT).await?;

@@ -1,4 +1,4 @@
-//! ACLs: one entry, and a list as people type it.
+//! Fuzzes the ACL parsers: a single entry, and a list as users type it.
 
 #![no_main]
 
@@ -28,7 +28,7 @@ fn check_entry(entry: &Acl) {
     }
 }
 
-/// Types a password in place of a digest, followed by anything. It must be neither stored nor quoted.
+/// Checks that a password entered in place of a digest is neither stored nor quoted, whatever follows it.
 fn check_password(rest: &str) {
     if !rest.contains(PASSWORD) {
         let result = format!("{:?}", parse_acl(&format!("digest:ann:{PASSWORD}{rest}")));

@@ -1,4 +1,4 @@
-//! A znode's data as the page shows it: unpacked, decoded or indented. The input is the path, a line feed, and the data.
+//! Fuzzes the display of znode data: decompression, decoding and indentation. The input is the path, a line feed, and the data.
 
 #![no_main]
 
@@ -6,7 +6,7 @@ use menagerie_model::znode::{DataForm, DataView, ZnodePath};
 use menagerie_service::znode::shown;
 use serde_json::Value;
 
-/// 64 KiB, and the end of the line that reached them.
+/// 64 KiB, plus the rest of the line that crosses the limit.
 const MAX_DECODED_BYTES: usize = 64 * 1024 + 100;
 const MAX_UNPACKED_BYTES: u64 = 8 << 20;
 /// One bracket can start a line with 40 spaces.

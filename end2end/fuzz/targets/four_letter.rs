@@ -1,10 +1,10 @@
-//! Answers to `srvr`, `mntr`, `conf`, `cons` and `dump`, and the text of `/zookeeper/config`. Every parser gets every input.
+//! Fuzzes the parsers for `srvr`, `mntr`, `conf`, `cons`, `dump` and `/zookeeper/config`. Every parser gets every input.
 
 #![no_main]
 
 use menagerie_zookeeper::{clients, conf, config, mntr, srvr};
 
-/// Of a text that isn't ZooKeeper's.
+/// The longest excerpt that an error may quote from an unrecognised response.
 const MAX_QUOTED_CHARS: usize = 80;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
@@ -21,7 +21,7 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
         Err(error) => check_quote(&error.0),
     }
     match mntr::parse(text) {
-        // Before an added line feed, a carriage return would become part of the line's end.
+        // A trailing carriage return would combine with the added line feed into a line ending.
         Ok(reply @ mntr::Reply::Mntr(_)) if !text.ends_with('\r') => assert_eq!(mntr::parse(&extended), Ok(reply)),
         Ok(_) => {}
         Err(error) => check_quote(&error.0),
@@ -42,7 +42,7 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     }
 });
 
-/// Checks the rule that ZooKeeper rests on: two sets of servers without a common one never both have a quorum.
+/// Checks ZooKeeper's core invariant: two disjoint sets of servers never both have a quorum.
 fn check_quorum(config: &config::EnsembleConfig) {
     let mut ids: Vec<_> = config.servers.iter().map(|server| server.myid).collect();
     assert!(ids.is_sorted());

@@ -1,4 +1,4 @@
-//! Import files of every kind.
+//! Fuzzes the parsers for all import file formats.
 
 #![no_main]
 
@@ -11,9 +11,9 @@ use serde_json::Value;
 
 /// Small enough for the fuzzer to reach.
 const TIGHT: Limits = Limits { in_memory: 2_000, total: 3_000 };
-/// Enough for every other form of a file that is within `TIGHT`.
+/// Large enough for any re-encoding of a file that is within `TIGHT`.
 const WIDE: Limits = Limits { in_memory: 1 << 20, total: 1 << 24 };
-/// Errors travel in URLs. They quote at most 200 characters, and JSON needs up to six bytes for one.
+/// Errors are passed in URLs. They quote at most 200 characters, and JSON needs up to six bytes for each.
 const MAX_ERROR_BYTES: usize = 1_400;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
@@ -36,7 +36,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         assert!(bytes.len() as u64 <= TIGHT.total);
         assert_eq!(read_all(&gzip(bytes), TIGHT).as_ref(), Ok(&znodes), "gzipped");
     }
-    // With a zero byte, it may be UTF-16 already.
+    // Input that contains a zero byte may already be UTF-16.
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| !text.contains('\0')) {
         let text = format!("\u{feff}{}", text.trim_start_matches('\u{feff}'));
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();

@@ -1,14 +1,14 @@
-//! Logs of servers: entries, masking, and causes of failures.
+//! Fuzzes the parsing of ZooKeeper logs: entries, masking and failure causes.
 
 #![no_main]
 
 use menagerie_model::{MyId, ensemble::log::LogEntry};
 use menagerie_zookeeper::{log, log::Entries};
 
-/// Kubernetes puts it before each line.
+/// The timestamp that Kubernetes puts before each line.
 const TIME: &str = "2026-01-02T03:04:05.000000006Z";
 const SECRET: &str = "hunter2!";
-/// An entry takes no further line once it has this size.
+/// The size at which an entry accepts no more lines.
 const FULL_ENTRY_BYTES: usize = 8_000;
 /// A mask may be longer than what it hides.
 const MAX_GROWTH: usize = 8;
@@ -27,7 +27,7 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
         log::is_of_probe(&entry.text);
     }
 
-    // No text before a password keeps it from being masked.
+    // A password must be masked whatever precedes it.
     if !entries.iter().any(|entry| entry.text.contains(SECRET)) {
         let last_line = text.lines().last().unwrap_or_default();
         let entries = read_entries(&format!("{last_line} password={SECRET}"));

@@ -1,4 +1,4 @@
-//! Znode paths. The input has up to three lines: a path, and the source and target of a move.
+//! Fuzzes znode paths. The input has up to three lines: a path, and the source and target of a move.
 
 #![no_main]
 
@@ -27,7 +27,7 @@ fn check_parse(text: &str) -> Option<ZnodePath> {
     Some(path)
 }
 
-/// Applies the server's rules, which count in UTF-16 units.
+/// Applies ZooKeeper's path rules, which work on UTF-16 code units.
 fn is_valid_for_zookeeper(text: &str) -> bool {
     let Some(names) = text.strip_prefix('/') else { return false };
     let has_valid_names = names.is_empty() || names.split('/').all(|name| !["", ".", ".."].contains(&name));
@@ -55,7 +55,7 @@ fn check_move(path: &ZnodePath, from: &ZnodePath, to: &ZnodePath) {
     }
 }
 
-/// Reads a name as a person would. If that always gives the name back, no two names look the same.
+/// Decodes a displayed name as a user would read it. If this always round-trips, no two names look the same.
 fn undo_visible(shown: &str) -> String {
     let shown = shown.replace('␣', " ");
     let mut pieces = shown.split(r"\u{");

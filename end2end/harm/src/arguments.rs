@@ -1,4 +1,4 @@
-//! What `harm.sh` tells this program.
+//! Command-line arguments, normally supplied by the script in `end2end/local`.
 
 use std::path::PathBuf;
 
@@ -6,55 +6,55 @@ use clap::Parser;
 
 use crate::play::Kind;
 
-/// Random operations under random faults, and whether an ensemble paid for it.
+/// Runs random operations under random faults and checks that no ensemble is damaged.
 #[derive(Clone, Debug, Parser)]
 pub struct Play {
-    /// Everything random follows from it.
+    /// The seed for all random choices.
     #[arg(long)]
     pub seed: u64,
-    /// Goes on until so many operations have ended …
+    /// Run until at least this many operations have ended.
     #[arg(long)]
     pub operations: u32,
-    /// … and replicas were killed so many times,
+    /// Run until replicas have been killed at least this many times.
     #[arg(long)]
     pub kills: u32,
-    /// or for so long at most.
+    /// Start no more operations after this many minutes.
     #[arg(long)]
     pub minutes: Option<u64>,
-    /// Which ensembles there are.
+    /// The kinds of ensembles to test.
     #[arg(long, value_delimiter = ',', default_value = "own,others,pravega,saola")]
     pub ensembles: Vec<Kind>,
-    /// How many of each.
+    /// The number of ensembles of each kind.
     #[arg(long, default_value_t = 1)]
     pub each: u16,
-    /// `menagerie`.
+    /// The `menagerie` binary.
     #[arg(long)]
     pub panel: PathBuf,
-    /// `node.sh`.
+    /// The path to `node.sh`.
     #[arg(long)]
     pub node_script: PathBuf,
     /// The node's name.
     #[arg(long)]
     pub node: String,
-    /// An administrator's kubeconfig of the node; the API server's log lies beside it.
+    /// The node's admin kubeconfig. The API server's audit log must be at `log/audit.jsonl` next to it.
     #[arg(long)]
     pub kubeconfig: PathBuf,
-    /// The kubeconfig that the panel has.
+    /// The kubeconfig that Menagerie uses.
     #[arg(long)]
     pub panel_kubeconfig: PathBuf,
-    /// The folder of Postgres' socket.
+    /// The directory of the Postgres socket.
     #[arg(long)]
     pub postgres: PathBuf,
     /// A file with the first administrator's password.
     #[arg(long)]
     pub password_file: PathBuf,
-    /// A file with the PID of the stand-in for OpenSaola's operator.
+    /// A file with the PID of the fake OpenSaola operator.
     #[arg(long)]
     pub saola_pid: PathBuf,
-    /// A folder for the replicas.
+    /// A working directory for the replicas.
     #[arg(long)]
     pub folder: PathBuf,
-    /// Where the whole story is written.
+    /// The file to write the full event log to.
     #[arg(long)]
     pub log: PathBuf,
 }

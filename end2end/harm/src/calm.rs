@@ -1,4 +1,6 @@
-//! Faults and quiet take turns: whoever wants to know whether something hangs waits first until every fault has ended, and no other begins meanwhile.
+//! Mutual exclusion between faults and quiet periods.
+//!
+//! To find out whether something is stuck, a task waits for all active faults to end and keeps new ones from starting.
 
 use std::sync::Mutex;
 
@@ -9,17 +11,16 @@ use crate::{clock::At, story::held};
 pub struct Calm {
     wanted: watch::Sender<u32>,
     faults: watch::Sender<u32>,
-    /// When each fault was.
     past: Past,
 }
 
-/// From when to when each fault was.
+/// The start and end of each past fault.
 type Past = Mutex<Vec<(At, At)>>;
 
-/// Ends what it stands for when dropped.
+/// A guard that ends its fault or quiet period when dropped.
 pub struct Turn<'a> {
     count: &'a watch::Sender<u32>,
-    /// Of a fault: where to remember it, and since when it is.
+    /// For a fault, the history to record it in and its start time.
     fault: Option<(&'a Past, At)>,
 }
 
@@ -39,7 +40,7 @@ impl Default for Calm {
 }
 
 impl Calm {
-    /// A fault, as soon as nobody wants quiet.
+    /// Waits until no task wants a quiet period, then marks a fault as active.
     pub async fn fault(&self) -> Turn<'_> {
         loop {
             none(&self.wanted).await;
@@ -51,14 +52,14 @@ impl Calm {
         }
     }
 
-    /// Quiet, as soon as every fault has ended.
+    /// Blocks new faults and waits for the active ones to end.
     pub async fn quiet(&self) -> Turn<'_> {
         let turn = begin(&self.wanted);
         none(&self.faults).await;
         turn
     }
 
-    /// Whether a fault was under way in that time.
+    /// Returns whether a fault overlapped this interval or is active now.
     pub fn disturbed(&self, from: At, to: At) -> bool {
         *self.faults.borrow() > 0 || held(&self.past).iter().any(|(began, ended)| *began < to && *ended > from)
     }
@@ -70,7 +71,7 @@ fn begin(count: &watch::Sender<u32>) -> Turn<'_> {
 }
 
 async fn none(count: &watch::Sender<u32>) {
-    // The sender is here, so the channel is open.
+    // The sender is borrowed here, so the channel can't close.
     drop(count.subscribe().wait_for(|count| *count == 0).await);
 }
 

@@ -1,10 +1,11 @@
-//! Who uses an ensemble: sessions that write all the time, each write a znode of its own, and that keep what was acknowledged.
+//! ZooKeeper clients that write continuously, one znode per write, and record which writes were acknowledged.
 
 mod ledger;
 mod members;
 
 use std::{sync::Arc, time::Duration};
 
+use ledger::{Ledger, path};
 use tokio::{
     task::JoinHandle,
     time::{sleep, timeout},
@@ -12,16 +13,15 @@ use tokio::{
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error};
 
 use crate::{Outcome, clock::At, eyes::Eyes};
-use ledger::{Ledger, path};
 
 const ROOT: &str = "/harm";
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 const SESSION: Duration = Duration::from_secs(6);
-/// A write that takes longer counts as not acknowledged, whatever becomes of it.
+/// A slower write counts as unacknowledged, even if it is applied later.
 const PATIENCE: Duration = Duration::from_secs(2);
 const EVERY: Duration = Duration::from_millis(70);
 
-/// The clients of one ensemble; they leave when dropped.
+/// The clients of one ensemble. They stop when dropped.
 pub struct Clients {
     address: String,
     ledger: Arc<Ledger>,
@@ -29,14 +29,14 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// Clients of the ensemble in that namespace, behind that `HOST:PORT`.
+    /// Starts writing to the ensemble in `namespace`. `address` is its `HOST:PORT`.
     pub fn begin(address: String, namespace: String, eyes: Eyes) -> Self {
         let ledger = Arc::new(Ledger::default());
         let task = tokio::spawn({
             let (address, ledger) = (address.clone(), ledger.clone());
             async move {
                 loop {
-                    // Whatever ended the session, another one follows.
+                    // Start a new session, whatever ended the last one.
                     drop(session(&address, &namespace, &ledger, &eyes).await);
                     sleep(EVERY).await;
                 }
@@ -49,12 +49,12 @@ impl Clients {
         self.ledger.accepted()
     }
 
-    /// Times in which nothing was accepted.
+    /// Returns the longest period without an acknowledged write that overlaps this interval.
     pub fn stalls(&self, from: At, to: At) -> Duration {
         self.ledger.longest_stall(from, to)
     }
 
-    /// Acknowledged writes that are not there any more, by a session of its own that has caught up with the leader.
+    /// Returns the paths of acknowledged writes that no longer exist. Uses a new session that has synced with the leader.
     pub async fn lost(&self) -> Outcome<Vec<String>> {
         let acknowledged = self.ledger.acknowledged();
         let look = async {
@@ -88,7 +88,7 @@ async fn connect(address: &str) -> Result<Client, Error> {
     timeout(SESSION, connecting).await.map_err(|_| Error::Timeout)?
 }
 
-/// One session's life.
+/// Writes until the session ends, and records the voters on every tenth write.
 async fn session(address: &str, namespace: &str, ledger: &Ledger, eyes: &Eyes) -> Result<(), Error> {
     let client = connect(address).await?;
     for turn in 0_u32.. {
@@ -105,7 +105,7 @@ async fn session(address: &str, namespace: &str, ledger: &Ledger, eyes: &Eyes) -
             Ok(Ok(_)) => ledger.accept(At::now(), bucket, number),
             Ok(Err(Error::NoNode)) => drop(timeout(PATIENCE, client.mkdir(&path(bucket), &PERSISTENT)).await),
             Ok(Err(error)) if client.state().is_terminated() => return Err(error),
-            // Between two members: nobody knows whether that one was written.
+            // The client is switching members, so the result of this write is unknown.
             Ok(Err(_)) | Err(_) => {}
         }
         sleep(EVERY).await;

@@ -1,4 +1,4 @@
-//! The time of day: what the API server writes into its log, what the panel says of its steps and what is seen here are compared by it.
+//! Wall-clock time, used to correlate the API server's audit log, Menagerie's steps and the test's own observations.
 
 use std::{
     fmt::{self, Display, Formatter},
@@ -7,7 +7,7 @@ use std::{
 
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
-/// A moment, in milliseconds since 1970.
+/// Milliseconds since the Unix epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct At(pub u64);
 
@@ -18,13 +18,13 @@ impl At {
         Self(since.as_millis() as u64)
     }
 
-    /// Reads `2026-11-25T14:02:17.123456Z`.
+    /// Parses an RFC 3339 time such as `2026-11-25T14:02:17.123456Z`.
     pub fn read(text: &str) -> Option<Self> {
         let at = OffsetDateTime::parse(text, &Rfc3339).ok()?;
         u64::try_from(at.unix_timestamp_nanos() / 1_000_000).ok().map(Self)
     }
 
-    /// How long after the other; nothing where it was before.
+    /// Returns the time since `earlier`, saturating at zero.
     pub const fn since(self, earlier: Self) -> Duration {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
     }

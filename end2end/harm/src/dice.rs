@@ -1,14 +1,16 @@
-//! Chance, all of it from one seed. Who throws and for the how many-th time decide the throw and nothing else does, so what one ensemble meets does
-//! not depend on how fast another one was. SplitMix64 is written out here, as a seed shall mean the same after every change of a library.
+//! Deterministic randomness from a single seed.
+//!
+//! Each decision depends only on the seed, a stream name and a sequence number, so one ensemble's timing doesn't affect another's choices.
+//! SplitMix64 is implemented here so that library upgrades can't change what a seed means.
 
 use std::time::Duration;
 
-/// The dice of one decision.
+/// The random number generator for one decision.
 #[derive(Clone, Debug)]
 pub struct Dice(u64);
 
 impl Dice {
-    /// The dice of somebody's decision number `n`.
+    /// Creates the generator for decision `n` of the named stream.
     pub fn of(seed: u64, who: &str, n: u32) -> Self {
         let name = who.bytes().fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
         let mut dice = Self(seed ^ name ^ (u64::from(n) << 32));
@@ -24,12 +26,12 @@ impl Dice {
         z ^ (z >> 31)
     }
 
-    /// A number from 0 on, below the limit; 0 where that is 0.
+    /// Returns a number in `0..limit`, or 0 if `limit` is 0.
     pub fn below(&mut self, limit: usize) -> usize {
         (self.throw() % limit.max(1) as u64) as usize
     }
 
-    /// Whether something happens that does so many times in a hundred.
+    /// Returns true with a probability of `chance` percent.
     pub fn percent(&mut self, chance: usize) -> bool {
         self.below(100) < chance
     }
@@ -39,7 +41,7 @@ impl Dice {
         Duration::from_secs_f64((most - least).mul_add(part, least))
     }
 
-    /// One of those, by their weights; `None` where there is none.
+    /// Picks a choice by weight. Returns `None` if the total weight is zero.
     pub fn among<T: Clone>(&mut self, choices: &[(u8, T)]) -> Option<T> {
         let sum: usize = choices.iter().map(|(weight, _)| usize::from(*weight)).sum();
         let mut left = self.below(sum);

@@ -1,4 +1,4 @@
-//! What the judge sees with its own eyes: pods, what members answer, and what the API server wrote down. Nothing of it comes from the panel.
+//! Independent observation of pods, member responses and the API server's audit log. None of it comes from Menagerie.
 
 mod asked;
 mod members;
@@ -10,22 +10,21 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use kube::Client;
-use tokio::sync::mpsc;
-
 pub use asked::{Act, Who};
+use kube::Client;
 pub use timeline::{State, Timeline};
+use tokio::sync::mpsc;
 
 use crate::story::held;
 
-/// Namespaces of this run begin so; others are nobody's here.
+/// The prefix of this test's namespaces. All others are ignored.
 pub const PREFIX: &str = "harm-";
 
 #[derive(Clone, Default)]
 pub struct Eyes(Arc<Mutex<Timeline>>);
 
 impl Eyes {
-    /// Opens them, for as long as the program runs. Each write of anybody is told as soon as the API server has written it down.
+    /// Starts monitoring for the life of the process. The receiver gets every write as soon as the API server has logged it.
     pub fn open(client: Client, log: PathBuf) -> (Self, mpsc::UnboundedReceiver<Act>) {
         let eyes = Self::default();
         tokio::spawn(pods::watch(eyes.clone(), client));
@@ -35,7 +34,7 @@ impl Eyes {
         (eyes, told)
     }
 
-    /// Looks at, or adds to, what was seen.
+    /// Calls `f` with the timeline locked.
     pub fn with<T>(&self, look: impl FnOnce(&mut Timeline) -> T) -> T {
         look(&mut held(&self.0))
     }

@@ -1,5 +1,7 @@
-//! Faults, as life has them: of the panel and what it needs, and of members and by people beside it. Both go on beside each other, never with more
-//! members lost at once than the ensemble survives.
+//! Injection of realistic faults.
+//!
+//! Two loops run concurrently: one for Menagerie and its dependencies, and one for members and manual changes. They never take down more
+//! members at once than an ensemble tolerates.
 
 mod members;
 mod panel;
@@ -16,7 +18,7 @@ use crate::{
     wire::Mode,
 };
 
-/// Goes on until it is aborted.
+/// Injects faults until the task is aborted.
 pub async fn go_on(site: Arc<Site>) {
     tokio::join!(around(&site, "panel"), around(&site, "members"));
 }
@@ -34,9 +36,9 @@ async fn around(site: &Arc<Site>, whose: &str) {
     }
 }
 
-/// Ends what is under way and puts everything right.
+/// Stops injecting faults and restores all connections.
 pub async fn end(site: &Site, harm: JoinHandle<()>) {
-    // In quiet no fault is half done.
+    // Wait for active faults to end, so that none is left half done.
     let _quiet = site.calm.quiet().await;
     harm.abort();
     for replica in &site.replicas {
@@ -44,7 +46,7 @@ pub async fn end(site: &Site, harm: JoinHandle<()>) {
     }
 }
 
-/// An ensemble that can lose a member now: by chance one of those that are well and may be harmed.
+/// Picks a random ensemble that is healthy and allowed to lose a member now. Returns its namespace and label.
 fn victim(site: &Site, dice: &mut Dice) -> Option<(String, &'static str)> {
     let stages = held(&site.stages).clone();
     let exposed = stages.into_iter().filter(|(namespace, stage)| (stage.exposed || stage.deed.is_empty()) && is_steady(site, namespace));
@@ -52,7 +54,7 @@ fn victim(site: &Site, dice: &mut Dice) -> Option<(String, &'static str)> {
     dice.among(&victims)
 }
 
-/// Whether all members serve, and are three at least.
+/// Returns whether the ensemble has at least three members, all serving.
 fn is_steady(site: &Site, namespace: &str) -> bool {
     site.is_well(namespace) && site.eyes.with(|seen| seen.present(namespace)).len() >= 3
 }

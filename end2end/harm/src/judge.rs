@@ -1,4 +1,4 @@
-//! What must never happen, looked for in what was seen without the panel's help.
+//! Safety invariants, checked against observations that don't depend on Menagerie.
 
 mod margin;
 mod records;
@@ -6,9 +6,8 @@ mod twice;
 
 use std::{process::Command, sync::Arc};
 
-use tokio::{sync::mpsc::UnboundedReceiver, time::sleep};
-
 pub use records::Records;
+use tokio::{sync::mpsc::UnboundedReceiver, time::sleep};
 pub use twice::{follows_somebody, replaced_twice};
 
 use crate::{
@@ -20,7 +19,7 @@ use crate::{
     wire::Mode,
 };
 
-/// Looks at each write as it is done, until the run ends.
+/// Checks each API write as it happens, until the run ends.
 pub async fn watch(site: Arc<Site>, mut told: UnboundedReceiver<Act>) {
     while let Some(act) = told.recv().await {
         let stage = site.stage(&act.namespace);
@@ -32,7 +31,7 @@ pub async fn watch(site: Arc<Site>, mut told: UnboundedReceiver<Act>) {
             acts.push(act.clone());
             follows_somebody(&acts, &act)
         };
-        // What Kubernetes takes away because the panel told it another size is the panel's doing as well.
+        // Menagerie is also responsible for pods that Kubernetes removes because Menagerie changed the replica count.
         let by_number = stage.deed == "scale" && act.who != Who::Somebody && !by_hand;
         if act.ends_pod() && (act.who == Who::Panel || by_number) {
             tokio::spawn(taken(site.clone(), act));
@@ -40,7 +39,7 @@ pub async fn watch(site: Arc<Site>, mut told: UnboundedReceiver<Act>) {
     }
 }
 
-/// Judges when all that was seen of that moment is there, which comes by several ways.
+/// Checks a pod removal, after waiting for all sources to report their observations of that moment.
 async fn taken(site: Arc<Site>, act: Act) {
     sleep(margin::ASKED_AGAIN).await;
     let stage = site.stage(&act.namespace);
@@ -51,7 +50,7 @@ async fn taken(site: Arc<Site>, act: Act) {
     }
 }
 
-/// At the end: is all recorded that was done, and is the audit one chain.
+/// Checks, at the end of the run, that every action was recorded and that the audit chain is intact.
 pub async fn close(site: &Site) -> Outcome {
     site.replicas.iter().for_each(|replica| replica.wires(Mode::Whole));
     let acts = held(&site.acts).clone();

@@ -1,4 +1,4 @@
-//! How short the machine itself is of anything: a long stall of writes may be nobody's fault but its own.
+//! Logs resource pressure on the host, which can itself cause long write stalls.
 
 use std::{fs, sync::Arc, time::Duration};
 
@@ -8,7 +8,7 @@ use crate::{site::Site, story::ALL};
 
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// Tells in the story how much of the last ten seconds somebody waited for the processor, the disk and memory, until it is dropped.
+/// Logs the share of the last 10 seconds in which tasks waited for CPU, I/O and memory. Runs until dropped.
 pub async fn watch(site: Arc<Site>) {
     loop {
         let waited = ["cpu", "io", "memory"].map(|what| format!("{what} {} %", waited(what).unwrap_or_else(|| "?".into())));

@@ -1,5 +1,7 @@
-//! What `make harm` runs: random operations of a panel under random faults, while clients write all the time, and a judge that asks the members, the
-//! API server and Postgres themselves. It knows the panel by its processes and its REST interface only, and is no part of it.
+//! Chaos test: runs random operations under random faults while clients write continuously.
+//!
+//! A `Runner` drives each ensemble, and all tasks share one `Harness`. The invariants are checked by querying the members, the API server
+//! and Postgres directly. The test treats Menagerie as a black box and must not depend on its crates.
 
 mod arguments;
 mod calm;
@@ -26,13 +28,13 @@ use futures::future::join_all;
 
 use crate::{arguments::Play, site::Site};
 
-/// Whatever went wrong: whoever runs this reads it and looks at the logs.
+/// Any error. Errors are only printed, and the logs have the details.
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 type Outcome<T = ()> = Result<T, Failure>;
 
 #[tokio::main]
 async fn main() -> Outcome<ExitCode> {
-    // A second installation is refused, which is as good.
+    // Fails only if a provider is already installed.
     drop(rustls::crypto::ring::default_provider().install_default());
     let play = Play::parse();
     println!("seed {}; the whole story is written to {}", play.seed, play.log.display());
@@ -50,7 +52,7 @@ async fn main() -> Outcome<ExitCode> {
     Ok(if violations.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// From the first operation to the last look.
+/// Runs all operations and faults, then the final checks.
 async fn run(site: &Arc<Site>) -> Outcome {
     let harm = tokio::spawn(faults::go_on(site.clone()));
     let all = site.play.ensembles.iter().flat_map(|kind| (1..=site.play.each).map(|which| (*kind, which)));

@@ -1,4 +1,4 @@
-//! The local node, as somebody beside the panel has it: its kubectl, its network, and the processes of its pods.
+//! Direct access to the local node: kubectl, its network and the processes of its pods.
 
 use std::{
     fs,
@@ -12,12 +12,12 @@ use tokio::task::block_in_place;
 use crate::{Failure, Outcome};
 
 pub struct Node {
-    /// `node.sh`.
+    /// The path to `node.sh`.
     script: PathBuf,
     name: String,
 }
 
-/// Connections to and from a member that are dropped on the node's bridge; mended when it is dropped.
+/// A network partition of one member, enforced on the node's bridge. It is healed on drop.
 pub struct CutOff<'a> {
     node: &'a Node,
     ip: String,
@@ -28,19 +28,19 @@ impl Node {
         Self { script, name }
     }
 
-    /// What kubectl said.
+    /// Runs kubectl and returns its output.
     pub fn kubectl(&self, line: &str) -> Outcome<String> {
         self.kubectl_with(line, "")
     }
 
-    /// The same with something on its standard input.
+    /// Runs kubectl with `input` on its standard input.
     pub fn kubectl_with(&self, line: &str, input: &str) -> Outcome<String> {
         let mut command = Command::new(&self.script);
         command.args(["kubectl", &self.name]).args(line.split(' '));
         said(command, input)
     }
 
-    /// Drops everything to and from that address, until the answer is dropped.
+    /// Drops all traffic to and from `ip` until the returned guard is dropped.
     pub fn cut_off(&self, ip: &str) -> Outcome<CutOff<'_>> {
         let cut = CutOff { node: self, ip: ip.to_owned() };
         cut.rules("-I")?;
@@ -67,12 +67,12 @@ impl Drop for CutOff<'_> {
     }
 }
 
-/// Sends a signal to every process of a pod but the one that only holds its place.
+/// Sends a signal to every process of a pod except its `pause` container.
 pub fn signal_pod(uid: &str, signal: &str) -> Outcome {
     for entry in fs::read_dir("/proc")?.flatten() {
         let path = entry.path();
         let read = |file: &str| fs::read_to_string(path.join(file)).unwrap_or_default();
-        // Other processes come and go meanwhile; those cannot be read, and are none of the pod's.
+        // Unrelated processes may exit during the scan. They can't be read, and are skipped.
         if read("cgroup").contains(uid) && read("comm").trim() != "pause" {
             signal_process(&path, signal)?;
         }
@@ -90,7 +90,7 @@ fn signal_process(folder: &Path, signal: &str) -> Outcome {
     }
 }
 
-/// Runs a command to its end. Only a few at a time are run, and none for long.
+/// Runs a command and returns its output. Blocking is acceptable, because commands are few and short.
 pub fn said(mut command: Command, input: &str) -> Outcome<String> {
     let output = block_in_place(|| {
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;

@@ -1,4 +1,4 @@
-//! The panel as it runs in life: two replicas, each a process with wires of its own. They know nothing of this program.
+//! Menagerie as it runs in production: two unmodified replicas, each a process with its own proxies to the API server and Postgres.
 
 mod configuration;
 mod door;
@@ -12,6 +12,9 @@ use std::{
     sync::Mutex,
 };
 
+pub use configuration::{CLUSTER, NOWHERE};
+pub use door::token;
+
 use crate::{
     Outcome,
     node::said,
@@ -19,10 +22,6 @@ use crate::{
     wire::{Mode, Wire},
 };
 
-pub use configuration::{CLUSTER, NOWHERE};
-pub use door::token;
-
-/// One replica.
 pub struct Replica {
     pub name: &'static str,
     pub url: String,
@@ -33,22 +32,22 @@ pub struct Replica {
     pub postgres: Wire,
 }
 
-/// What a replica is made from.
+/// The paths needed to set up a replica.
 pub struct Parts<'a> {
-    /// `menagerie`.
+    /// The `menagerie` binary.
     pub program: &'a Path,
-    /// The kubeconfig that the panel has.
+    /// The kubeconfig that Menagerie uses.
     pub kubeconfig: &'a Path,
-    /// The folder of Postgres' socket.
+    /// The directory of the Postgres socket.
     pub postgres: &'a Path,
-    /// A folder of this run.
+    /// The working directory of this run.
     pub folder: &'a Path,
     /// A file with the first administrator's password.
     pub password: &'a Path,
 }
 
 impl Replica {
-    /// A replica that does not run yet.
+    /// Sets up a replica without starting it.
     pub async fn new(name: &'static str, parts: &Parts<'_>) -> Outcome<Self> {
         let folder = parts.folder.join(name);
         drop(fs::remove_dir_all(&folder));
@@ -59,7 +58,7 @@ impl Replica {
         fs::write(folder.join("kubeconfig"), kubeconfig(near)?)?;
         let socket = ".s.PGSQL.5432";
         let postgres = Wire::unix(folder.join(socket), parts.postgres.join(socket))?;
-        // A port that was free a moment ago; it stays the replica's for the whole run.
+        // Pick a port that is free now. The replica keeps it for the whole run.
         let listen: SocketAddr = std::net::TcpListener::bind(("127.0.0.1", 0))?.local_addr()?;
         fs::write(folder.join("menagerie.toml"), configuration::text(listen, &folder, parts.password))?;
         let process = Mutex::new(None);
@@ -70,7 +69,7 @@ impl Replica {
         self.folder.join("menagerie.toml")
     }
 
-    /// Starts it; its log goes on where it was.
+    /// Starts the process, appending to its log.
     pub fn start(&self) -> Outcome {
         let log = File::options().create(true).append(true).open(self.folder.join("log"))?;
         let mut command = Command::new(&self.program);
@@ -80,7 +79,7 @@ impl Replica {
         Ok(())
     }
 
-    /// `kill -9`.
+    /// Kills the process with SIGKILL.
     pub fn kill(&self) {
         if let Some(mut child) = held(&self.process).take() {
             drop(child.kill());
@@ -88,7 +87,6 @@ impl Replica {
         }
     }
 
-    /// Sends it a signal.
     pub fn signal(&self, signal: &str) -> Outcome {
         let Some(pid) = held(&self.process).as_ref().map(Child::id) else { return Ok(()) };
         let mut command = Command::new("kill");
@@ -96,7 +94,7 @@ impl Replica {
         said(command, "").map(drop)
     }
 
-    /// Whether it ended by itself, which it never should.
+    /// Returns whether the process has exited on its own, which should never happen.
     pub fn gave_up(&self) -> bool {
         held(&self.process).as_mut().is_some_and(|child| matches!(child.try_wait(), Ok(Some(_))))
     }

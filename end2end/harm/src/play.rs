@@ -1,4 +1,4 @@
-//! One ensemble's life: one operation after the other, as a person would ask for them, and a look at everything after each.
+//! Drives one ensemble as a user would: requests one operation at a time, and checks the ensemble after each.
 
 mod ask;
 mod deed;
@@ -9,6 +9,9 @@ mod way_out;
 
 use std::{sync::Arc, time::Duration};
 
+use ask::Asked;
+use deed::Deed;
+pub use kind::Kind;
 use tokio::time::sleep;
 
 use crate::{
@@ -18,35 +21,30 @@ use crate::{
     site::{Site, Stage},
     story::held,
 };
-use ask::Asked;
-use deed::Deed;
-
-pub use kind::Kind;
 
 pub struct Player {
     site: Arc<Site>,
     kind: Kind,
-    /// Its word in the story and in the names of its namespaces.
+    /// The name used in the log and in namespace names.
     word: &'static str,
-    /// How many ensembles there were before this one.
+    /// The number of namespaces that this runner has created.
     generation: u32,
     number: u32,
     namespace: String,
     clients: Option<Clients>,
-    /// What a person knows of it: whether it is there, rests, and what it was like before the last change.
+    /// This field and the next five are the state that a user expects after the last successful operation.
     there: bool,
     stopped: bool,
     size: u16,
     version: &'static str,
     heap: u16,
     connections: u16,
-    /// What was asked for last.
     last: Option<Deed>,
-    /// Whether a plan said that its release of ZooKeeper loses writes when members restart.
+    /// Whether a plan warned that this ZooKeeper release loses writes when members restart.
     is_told: bool,
 }
 
-/// Lives until the run has had enough; the how many-th of its kind it is, from 1 on.
+/// Runs operations until the test is done. `instance` numbers the ensembles of one kind, starting at 1.
 pub async fn live(site: Arc<Site>, kind: Kind, which: u16) {
     let mut player = Player::new(site, kind, which);
     while player.site.goes_on() {
@@ -66,7 +64,7 @@ impl Player {
         Self {
             site,
             kind,
-            // As long as the program runs there are no more of them.
+            // The leak is bounded, because runners are created only at startup.
             word: if which == 1 { kind.word() } else { format!("{}{which}", kind.word()).leak() },
             generation: 0,
             number: 0,
@@ -83,11 +81,11 @@ impl Player {
         }
     }
 
-    /// One operation, and what follows from it.
+    /// Runs one operation and the checks that follow it.
     async fn turn(&mut self) -> Outcome {
         if self.namespace.is_empty() {
             self.begin()?;
-            // What others have made is there before anybody asks the panel for it.
+            // An ensemble created outside Menagerie must be up before its first operation.
             self.settle().await?;
         }
         let mut dice = Dice::of(self.site.play.seed, self.word, self.number);
@@ -96,13 +94,13 @@ impl Player {
         match self.ask(&deed).await {
             Asked::Begun(id) => {
                 self.last = Some(deed);
-                // Members are left alone while they are made, rest or go: there is nothing to lose, or everything.
+                // No member faults during create, delete, stop or start: there is either nothing to lose, or everything.
                 self.stage(deed.word(), !matches!(deed, Deed::Create | Deed::Delete { .. } | Deed::Stop | Deed::Start));
                 let state = self.follow(&id, &deed, follow::whim(&mut dice)).await?;
                 self.became(&deed, &state).await?;
             }
             Asked::Blocked(why) => {
-                // One that was aborted may have started all the same.
+                // An aborted start may have started the ensemble anyway.
                 self.stopped &= deed != Deed::Start || !why.contains("It is not stopped");
                 self.site.tally.blocked(self.kind.word(), deed.word(), &why);
                 self.site.story.tell(self.word, format!("{deed:?} is blocked: {why}"));
@@ -113,7 +111,6 @@ impl Player {
         self.settle().await
     }
 
-    /// What a person asks for next.
     fn next(&self, dice: &mut Dice) -> Deed {
         match (self.there, self.stopped) {
             (false, _) => Deed::Create,
@@ -127,7 +124,7 @@ impl Player {
         held(&self.site.stages).insert(self.namespace.clone(), stage);
     }
 
-    /// An empty namespace; what others made is made there by them.
+    /// Creates a new namespace and, for `Kind::Others`, the ensemble in it.
     fn begin(&mut self) -> Outcome {
         self.generation += 1;
         self.namespace = format!("{}{}-{}", crate::eyes::PREFIX, self.word, self.generation);
@@ -147,7 +144,7 @@ impl Player {
         Ok(())
     }
 
-    /// Gives an ensemble up, for a new one elsewhere.
+    /// Deletes the namespace, so that the next operation starts with a new ensemble.
     fn renew(&mut self) -> Outcome {
         self.forget_clients();
         self.is_told = false;

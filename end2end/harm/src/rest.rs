@@ -1,4 +1,4 @@
-//! The panel as programs have it: REST, by either replica. A request that got no answer is sent again with the same key, so it is carried out once.
+//! A REST client that alternates between the replicas. Retries reuse the idempotency key, so a request takes effect only once.
 
 use std::{
     sync::atomic::{AtomicUsize, Ordering},
@@ -11,10 +11,10 @@ use tokio::time::{Instant, sleep};
 
 use crate::Outcome;
 
-/// Both replicas may be away for a while.
+/// Both replicas may be down for a while.
 const PATIENCE: Duration = Duration::from_secs(120);
 const ONE_ANSWER: Duration = Duration::from_secs(20);
-/// Refusals that the other replica, or some seconds, may end.
+/// Error kinds that may clear up on the other replica or after a few seconds.
 const PASSING: [&str; 7] = ["not_now", "cannot_record", "cluster_silent", "token_refused", "signed_out", "too_fast", "internal"];
 
 pub struct Rest {
@@ -24,7 +24,7 @@ pub struct Rest {
     turn: AtomicUsize,
 }
 
-/// An answer that is none of those that were hoped for.
+/// An error response or a transport error.
 #[derive(Clone, Debug)]
 pub struct Refusal {
     pub kind: String,
@@ -41,7 +41,7 @@ impl Rest {
         self.until_answered(|url| self.client.get(format!("{url}/api/v1{path}"))).await
     }
 
-    /// Asks for something; `key` is one for each wish.
+    /// Sends a POST. `key` is the idempotency key, unique for each logical request, or empty for none.
     pub async fn post(&self, path: &str, body: &Value, key: &str) -> Result<Value, Refusal> {
         let request = |url: &str| {
             let request = self.client.post(format!("{url}/api/v1{path}")).json(body);
@@ -54,7 +54,7 @@ impl Rest {
         let end = Instant::now() + PATIENCE;
         loop {
             let turn = self.turn.fetch_add(1, Ordering::Relaxed) % self.urls.len();
-            // As a Service does, which sends nobody to a replica that still reads its clusters.
+            // Like a Service, skip a replica that is still loading its clusters.
             if !self.is_ready(&self.urls[turn]).await && Instant::now() < end {
                 sleep(Duration::from_millis(100)).await;
                 continue;

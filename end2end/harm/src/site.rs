@@ -1,4 +1,4 @@
-//! Everything that the parts of a run share.
+//! The state shared by all tasks of a run.
 
 use std::{
     collections::BTreeMap,
@@ -6,7 +6,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kube::{Client, Config, config::KubeConfigOptions, config::Kubeconfig};
+use kube::{
+    Client, Config,
+    config::{KubeConfigOptions, Kubeconfig},
+};
 
 use crate::{
     Outcome,
@@ -31,30 +34,30 @@ pub struct Site {
     pub rest: Rest,
     pub eyes: Eyes,
     pub records: Records,
-    /// What is done to each ensemble now, by namespace.
+    /// The current activity of each ensemble, by namespace.
     pub stages: Mutex<BTreeMap<String, Stage>>,
-    /// What was written into the run's namespaces, and by whom.
+    /// All writes to the run's namespaces.
     pub acts: Mutex<Vec<Act>>,
-    /// A request that comes late and a member that is lost meanwhile are two faults at once: whoever makes either holds this.
+    /// Held while API requests are stalled or a member is taken down, because together they would be two faults at once.
     pub apart: tokio::sync::Mutex<()>,
     began: Instant,
 }
 
-/// What somebody who looks at one ensemble must know.
+/// The operation that an ensemble is undergoing.
 #[derive(Clone, Debug, Default)]
 pub struct Stage {
-    /// Its word in the story.
+    /// The ensemble's label in the log.
     pub ensemble: &'static str,
-    /// The number of its operation.
+    /// The operation's sequence number.
     pub number: u32,
-    /// The deed that is under way; empty between two.
+    /// The action in progress, or empty between operations.
     pub deed: &'static str,
-    /// Whether its members may be harmed now.
+    /// Whether member faults may be injected now.
     pub exposed: bool,
 }
 
 impl Site {
-    /// Starts the panel, and looks.
+    /// Starts both replicas, the monitor and the invariant checks.
     pub async fn open(play: Play) -> Outcome<Arc<Self>> {
         let story = Story::new(play.seed, &play.log)?;
         let parts = Parts {
@@ -90,7 +93,7 @@ impl Site {
         Ok(site)
     }
 
-    /// Whether another operation is begun.
+    /// Returns whether to start another operation.
     pub fn goes_on(&self) -> bool {
         let counts = self.tally.counts();
         let enough = counts.ended >= self.play.operations && counts.kills >= self.play.kills;
@@ -101,7 +104,7 @@ impl Site {
         held(&self.stages).get(namespace).cloned().unwrap_or_default()
     }
 
-    /// Whether every pod of the ensemble serves and votes, and nobody else does: by its members' own word.
+    /// Returns whether the members themselves report that every pod is serving and that the pods are exactly the voters.
     pub fn is_well(&self, namespace: &str) -> bool {
         self.eyes.with(|seen| seen.is_well(namespace, crate::clock::At::now()))
     }

@@ -1,4 +1,6 @@
-//! What happened, in order: all of it in a file, the ends of operations on the screen, and with each violation what came just before.
+//! The event log of a run.
+//!
+//! All events go to a file. Operation results are also printed, as is each violation with the events that led up to it.
 
 use std::{
     fmt::Display,
@@ -10,10 +12,10 @@ use std::{
 
 use crate::{Outcome, clock::At};
 
-/// With a violation so many events are told again.
+/// The number of preceding events printed with a violation.
 const LAST: usize = 40;
 
-/// Of an event that concerns every ensemble.
+/// The label of events that concern every ensemble.
 pub const ALL: &str = "*";
 
 pub struct Story {
@@ -27,19 +29,19 @@ struct Inside {
     file: File,
 }
 
-/// A lock; whoever panicked with it left nothing half done here.
+/// Locks a mutex and ignores poisoning: no critical section in this crate leaves partial state.
 pub fn held<T>(lock: &Mutex<T>) -> MutexGuard<'_, T> {
     lock.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Story {
-    /// A story that is written into that file.
+    /// Creates a log that writes to `file`.
     pub fn new(seed: u64, file: &Path) -> Outcome<Self> {
         let inside = Inside { events: Vec::new(), violations: Vec::new(), file: File::create(file)? };
         Ok(Self { seed, inside: Mutex::new(inside) })
     }
 
-    /// An event of an ensemble, or of all.
+    /// Records an event for one ensemble, or for `ALL`.
     pub fn tell(&self, of: &str, says: impl Display) {
         let line = format!("{} {of:<9} {says}", At::now());
         let mut inside = held(&self.inside);
@@ -48,13 +50,13 @@ impl Story {
         inside.events.push((of.to_owned(), line));
     }
 
-    /// One that whoever runs this sees at once.
+    /// Records an event and also prints it.
     pub fn say(&self, of: &str, says: impl Display) {
         println!("{} {of:<9} {says}", At::now());
         self.tell(of, says);
     }
 
-    /// What must never happen, with the seed, the number of the operation and what came before.
+    /// Reports a violated invariant, with the seed, the operation's number and the preceding events.
     pub fn violation(&self, of: &str, operation: u32, says: impl Display) {
         let says = says.to_string();
         let head = format!("VIOLATION: {says}\n  seed {}, ensemble {of}, operation {operation}", self.seed);
@@ -63,7 +65,7 @@ impl Story {
         let mut before: Vec<&str> =
             inside.events.iter().rev().filter(|(whose, _)| whose == of || whose == ALL).take(LAST).map(|(_, line)| line.as_str()).collect();
         before.reverse();
-        // What is found at the very end has no moment of its own.
+        // Violations found at the end of the run are unrelated to the latest events.
         let whole = if of == ALL { head.clone() } else { format!("{head}\n  the last events:\n    {}", before.join("\n    ")) };
         println!("\n{whole}\n");
         inside.violations.push(head);

@@ -1,4 +1,4 @@
-//! Counts, and the table at the end.
+//! Statistics of a run, and the table printed at its end.
 
 use std::{
     collections::BTreeMap,
@@ -14,12 +14,12 @@ pub struct Tally(Mutex<Counts>);
 
 #[derive(Clone, Default)]
 pub struct Counts {
-    /// By ensemble, deed and outcome.
+    /// Finished operations by ensemble, action and outcome.
     operations: BTreeMap<(String, String, String), u32>,
-    /// By ensemble, deed and what was in the way.
+    /// Blocked requests by ensemble, action and reason.
     blocked: BTreeMap<(String, String, String), u32>,
     faults: BTreeMap<String, u32>,
-    /// The longest for each kind of step: while no fault was under way, and at all.
+    /// The longest write stall for each kind of step: without an active fault, and overall.
     stalls: BTreeMap<String, [Duration; 2]>,
     pub kills: u32,
     pub ended: u32,
@@ -28,7 +28,7 @@ pub struct Counts {
     known_losses: usize,
 }
 
-/// Sentences that differ only in numbers are of one kind.
+/// Replaces each number with `N`, so that messages that differ only in numbers are grouped.
 pub fn kind_of(says: &str) -> String {
     let mut kind = String::new();
     for sign in says.chars().map(|sign| if sign.is_ascii_digit() { 'N' } else { sign }) {
@@ -54,17 +54,17 @@ impl Tally {
         *held(&self.0).faults.entry(kind.into()).or_default() += 1;
     }
 
-    /// A replica was killed.
+    /// Counts a killed replica.
     pub fn kill(&self) {
         held(&self.0).kills += 1;
     }
 
-    /// A member went just when another one was lost, which nobody could have known.
+    /// Counts a member that was removed just as another went down, too soon for Menagerie to know.
     pub fn moment(&self) {
         held(&self.0).moments += 1;
     }
 
-    /// Writes that the release of ZooKeeper loses, and of which the plan had warned.
+    /// Counts writes lost by a ZooKeeper release that the plan warned about.
     pub fn known_loss(&self, writes: usize) {
         held(&self.0).known_losses += writes;
     }

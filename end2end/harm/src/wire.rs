@@ -1,4 +1,4 @@
-//! A wire between a replica of the panel and what it needs, which can be cut, held and slowed: TCP to the API server, a Unix socket to Postgres.
+//! A proxy that can cut, stall or slow a replica's connections: TCP to the API server, or a Unix socket to Postgres.
 
 use std::{future::pending, net::SocketAddr, path::PathBuf, time::Duration};
 
@@ -11,16 +11,16 @@ use tokio::{
 
 use crate::Outcome;
 
-/// What the wire does.
+/// The way in which the proxy treats traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// Passes everything on.
+    /// Forwards everything.
     Whole,
-    /// Passes each piece on after a while.
+    /// Delays each chunk.
     Slow,
-    /// Takes connections and passes nothing on until it is whole again; then what waited comes through, late.
+    /// Accepts connections but forwards nothing. The pending data is delivered late, once the proxy is back to normal.
     Held,
-    /// Ends connections, and takes new ones only to end them.
+    /// Closes existing connections, and new ones as soon as they are accepted.
     Cut,
 }
 
@@ -32,7 +32,7 @@ trait Line: AsyncRead + AsyncWrite + Send + 'static {}
 impl<T: AsyncRead + AsyncWrite + Send + 'static> Line for T {}
 
 impl Wire {
-    /// A wire to that `HOST:PORT`, and where it begins.
+    /// Starts a proxy to the given `HOST:PORT`, and also returns its listen address.
     pub async fn tcp(to: String) -> Outcome<(Self, SocketAddr)> {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
         let address = listener.local_addr()?;
@@ -51,7 +51,7 @@ impl Wire {
         Ok((Self(mode), address))
     }
 
-    /// A wire from one socket's path to another's.
+    /// Starts a proxy from one Unix socket to another.
     pub fn unix(from: PathBuf, to: PathBuf) -> Outcome<Self> {
         let listener = UnixListener::bind(from)?;
         let mode = watch::Sender::new(Mode::Whole);
@@ -89,7 +89,7 @@ async fn pump(mut from: impl AsyncRead + Unpin, mut to: impl AsyncWrite + Unpin,
     loop {
         let Ok(read @ 1..) = from.read(&mut piece).await else { return };
         if mode.wait_for(|mode| *mode != Mode::Held).await.is_err() {
-            // Nobody holds the other end of the mode any more: the run ends.
+            // The sender was dropped, so the run is ending.
             return pending().await;
         }
         let now = *mode.borrow();

@@ -1,5 +1,7 @@
-//! A `MiddlewareAction` is carried out once. The restart writes two annotations into the cluster, on which the public operator does nothing.
-//! The real one hands the name to a shell; here no shell is run, but what it would have answered is answered.
+//! The `MiddlewareAction` controller, which executes each action once.
+//!
+//! A restart sets two annotations on the cluster, which the public pravega operator ignores. The real OpenSaola operator passes the name to
+//! a shell. The fake runs no shell, but reports the same results.
 
 use kube::{
     Api, ResourceExt,
@@ -19,7 +21,7 @@ use crate::{
 
 const LOCK: &str = "middleware.maintenance.lock";
 const STEP: &str = "middleware.maintenance.step";
-/// How much was written when a name carried two commands of its own.
+/// The output size observed when a name injected two shell commands.
 const INJECTED: usize = 127;
 
 pub async fn run(platform: &Platform) {
@@ -40,7 +42,7 @@ async fn handle(platform: &Platform, namespace: &str, name: &str) -> Result<(), 
     }
     status.succeeded("Checked");
     status.available();
-    // Without the package's label no baseline is found, and nothing is done: successfully.
+    // Without the package label no baseline is found, and the action succeeds without doing anything.
     if let Ok(package) = platform.package(api::label(&action, PACKAGE_NAME)).await {
         let baseline = package.find("MiddlewareActionBaseline", api::text(&action, "/spec/baseline"));
         if baseline.is_ok_and(|baseline| baseline["spec"]["actionType"] == "restart") {
@@ -68,7 +70,7 @@ async fn restart(platform: &Platform, action: &DynamicObject, status: &mut Statu
     Ok(())
 }
 
-/// Does what the command does, and says how much it would have written: on success or on failure.
+/// Emulates the restart command. The inner result is its success or failure, each with the size of its output in bytes.
 async fn annotate(platform: &Platform, action: &DynamicObject) -> Result<Result<usize, usize>, Trouble> {
     let name = api::text(action, "/spec/middlewareName");
     if !name.chars().all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-.".contains(letter)) {

@@ -1,4 +1,4 @@
-//! The kinds by name, and the labels and annotations that hold them together.
+//! OpenSaola's kinds, and the labels and annotations that link their objects.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use kube::{
@@ -16,7 +16,7 @@ pub const PROJECT: &str = "middleware.cn/project";
 pub const UPDATE: &str = "middleware.cn/update";
 pub const BASELINE: &str = "middleware.cn/baseline";
 
-/// The manager of what is applied; what is created for the first time belongs to `manager`, so a value that is left out later stays.
+/// The field manager for server-side apply. Objects are first created by `manager`, so a field that is later omitted keeps its value.
 pub const APPLIES: &str = "opensaola";
 pub const CREATES: &str = "manager";
 
@@ -28,12 +28,12 @@ pub fn clusters() -> ApiResource {
     ApiResource::from_gvk(&GroupVersionKind::gvk("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster"))
 }
 
-/// The interface to a namespace's objects, or to cluster-scoped ones where the namespace is empty.
+/// Returns the API for a kind in a namespace, or cluster-wide if `namespace` is empty.
 pub fn objects(client: &Client, namespace: &str, kind: &ApiResource) -> Api<DynamicObject> {
     if namespace.is_empty() { Api::all_with(client.clone(), kind) } else { Api::namespaced_with(client.clone(), namespace, kind) }
 }
 
-/// `namespace/name`, as queues carry it.
+/// Returns the work queue key, `namespace/name`.
 pub fn key(namespace: Option<&str>, name: &str) -> String {
     format!("{}/{name}", namespace.unwrap_or_default())
 }
@@ -46,12 +46,12 @@ pub fn generation(object: &DynamicObject) -> i64 {
     object.metadata.generation.unwrap_or_default()
 }
 
-/// The text at a path of the object's data, such as `/spec/baseline`, or nothing.
+/// Returns the string at a JSON pointer such as `/spec/baseline`, or an empty string.
 pub fn text<'a>(object: &'a DynamicObject, path: &str) -> &'a str {
     object.data.pointer(path).and_then(Value::as_str).unwrap_or_default()
 }
 
-/// The labels that go from an object of the platform to everything made for it.
+/// Returns the labels that an OpenSaola object passes on to everything created for it.
 pub fn inherited(object: &DynamicObject) -> Map<String, Value> {
     let names = [COMPONENT, DEFINITION, PACKAGE_NAME, PACKAGE_VERSION];
     names.iter().filter_map(|name| object.labels().get(*name).map(|value| ((*name).to_owned(), json!(value)))).collect()

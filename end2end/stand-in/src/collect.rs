@@ -1,4 +1,4 @@
-//! Garbage collection of actions: counted from the start of the program, so a restart sets the clock back.
+//! Garbage collection of actions. The interval is counted from startup, so a restart resets it.
 
 use std::time::Duration;
 

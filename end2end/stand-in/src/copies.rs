@@ -1,4 +1,4 @@
-//! The last that was seen of each rendered cluster: what is deleted behind the platform's back comes back from here.
+//! The last observed state of each rendered cluster, used to recreate one that is deleted outside OpenSaola.
 
 use std::{
     collections::HashMap,
@@ -29,7 +29,7 @@ impl Copies {
     }
 }
 
-/// The object as it can be created again: without its identity and without its status.
+/// Returns a copy that can be created again, without server-assigned metadata or status.
 fn anew(cluster: &DynamicObject) -> DynamicObject {
     let mut copy = cluster.clone();
     copy.metadata = ObjectMeta {

@@ -1,8 +1,7 @@
-//! Packages: a Secret with the install annotation becomes a `MiddlewarePackage` and the baselines, actions and configurations in it.
+//! The package controller. It turns a Secret with the install annotation into a `MiddlewarePackage` with its baselines, actions and
+//! configurations.
 
 mod remove;
-
-pub use remove::{KINDS, delete};
 
 use std::sync::Arc;
 
@@ -13,6 +12,7 @@ use kube::{
     core::DynamicObject,
     runtime::{events::EventType, watcher},
 };
+pub use remove::{KINDS, delete};
 use serde_json::{Value, json};
 use tokio::sync::mpsc::unbounded_channel;
 
@@ -38,7 +38,7 @@ pub async fn run(platform: &Platform) {
 
 async fn handle(platform: &Platform, name: &str) -> Result<(), Trouble> {
     let Some(secret) = platform.secrets().get_opt(name).await? else {
-        // The Secret has no finalizer: whoever deletes it takes the package away, used or not.
+        // The Secret has no finalizer, so deleting it removes the package even if it is in use.
         return delete(&packages(platform), name).await;
     };
     if asked(&secret, "middleware.cn/uninstall") {
@@ -47,7 +47,8 @@ async fn handle(platform: &Platform, name: &str) -> Result<(), Trouble> {
     if !asked(&secret, "middleware.cn/install") {
         return Ok(());
     }
-    // A package that could not be installed keeps its order and an empty digest. So it is tried again at every start, and takes away who serves.
+    // A package that fails to install keeps its install annotation and an empty digest. It is therefore retried at every startup, which
+    // removes the enabled package each time.
     let change = match install(platform, &secret).await {
         Ok(()) => json!({"labels": {ENABLED: "true"},
             "annotations": {"middleware.cn/install": null, "middleware.cn/installError": null, "middleware.cn/installDigest": null}}),
@@ -60,7 +61,7 @@ fn asked(secret: &Secret, annotation: &str) -> bool {
     secret.annotations().get(annotation).is_some_and(|value| value == "true")
 }
 
-/// In the real one's order: what served before is taken away first, and only then is the new package read whole.
+/// Installs a package in the real operator's order: the enabled package is removed before the new one is fully parsed.
 async fn install(platform: &Platform, secret: &Secret) -> Result<(), Trouble> {
     let name = secret.name_any();
     let package = Arc::new(Package::of(secret)?);
@@ -82,7 +83,7 @@ async fn install(platform: &Platform, secret: &Secret) -> Result<(), Trouble> {
     Ok(())
 }
 
-/// The `MiddlewarePackage`, whose state stays empty and whose label goes on saying what the Secret's said before.
+/// Applies the `MiddlewarePackage`. Its state stays empty, and its `enabled` label keeps the Secret's previous value.
 async fn announce(platform: &Platform, name: &str, package: &Package, enabled: &str) -> Result<DynamicObject, Trouble> {
     let kind = api::kind("MiddlewarePackage");
     let object = json!({"apiVersion": kind.api_version, "kind": kind.kind,

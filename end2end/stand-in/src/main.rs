@@ -1,5 +1,9 @@
-//! A stand-in for OpenSaola's operator, which no package registry has. It serves the same kinds and does to them what the real one was seen to do,
-//! also where that is a lie: a `Middleware` becomes a `ZookeeperCluster` for the real pravega operator. It is no part of the panel and knows nothing of it.
+//! A fake of OpenSaola's operator, which isn't available from any package registry.
+//!
+//! It serves the same kinds and reproduces the real operator's observed behaviour, including its misleading statuses. A `Middleware` is
+//! rendered into a `ZookeeperCluster` for the real pravega operator.
+//!
+//! Each kind has its own controller, and all share one `Platform`. This crate must not depend on Menagerie's crates.
 
 mod action;
 mod api;
@@ -30,30 +34,30 @@ use kube::{
 
 use crate::platform::{Platform, Trouble};
 
-/// The stand-in for OpenSaola's operator.
+/// A fake OpenSaola operator.
 #[derive(Debug, Parser)]
 enum Command {
-    /// Serves a cluster until it is ended.
+    /// Runs the controllers until the process is stopped.
     Run {
         #[arg(long)]
         kubeconfig: PathBuf,
-        /// Where the Secrets of packages are.
+        /// The namespace of the package Secrets.
         #[arg(long, default_value = "middleware-operator")]
         data_namespace: String,
-        /// How often finished actions are collected, counted from the start.
+        /// The interval at which finished actions are garbage-collected, counted from startup.
         #[arg(long, default_value_t = 600)]
         collect_every_seconds: u64,
-        /// How old an action must be for that.
+        /// The age at which an action is garbage-collected.
         #[arg(long, default_value_t = 1800)]
         collect_after_seconds: i64,
     },
     /// Prints the Secret that publishes a package: `pack FOLDER --version V | kubectl create -f -`.
     Pack {
         folder: PathBuf,
-        /// In place of the version that the folder's metadata names.
+        /// Overrides the version in the folder's metadata.
         #[arg(long)]
         version: Option<String>,
-        /// The CRD of the pravega operator, which the package brings with what it adds to it.
+        /// The pravega operator's CRD, to include in the package with OpenSaola's additional fields.
         #[arg(long)]
         crd: Option<PathBuf>,
         #[arg(long, default_value = "middleware-operator")]
@@ -91,7 +95,7 @@ async fn client(kubeconfig: &Path) -> Result<Client, Trouble> {
     Ok(Client::try_from(config)?)
 }
 
-/// One worker a kind, as the real one has by default.
+/// Runs one worker per kind, as the real operator does by default.
 async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, collect_after_seconds: i64) -> Result<(), Trouble> {
     let platform = Platform::new(client(kubeconfig).await?, namespace).await;
     println!("the stand-in for OpenSaola's operator serves {}", platform.data_namespace);

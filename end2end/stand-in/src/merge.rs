@@ -1,8 +1,8 @@
-//! The platform's way of laying one tree over another, and the difference of two trees as a merge patch.
+//! OpenSaola's deep merge, and the creation of JSON merge patches.
 
 use serde_json::{Map, Value};
 
-/// Lays `over` upon `base`: maps deeply, lists by `name` or `serviceAccountName` and else by position.
+/// Merges `overlay` into `base`: maps recursively, and lists by `name`, by `serviceAccountName` or else by position.
 pub fn lay(base: &mut Value, over: &Value) {
     match (base, over) {
         (Value::Object(base), Value::Object(over)) => {
@@ -30,7 +30,7 @@ fn named(item: &Value) -> Option<&str> {
     ["name", "serviceAccountName"].iter().find_map(|key| item.get(key)).and_then(Value::as_str)
 }
 
-/// What turns `old` into `new` as a JSON merge patch; nothing where they are equal.
+/// Returns the JSON merge patch that turns `old` into `new`, or `None` if they are equal.
 pub fn difference(old: &Value, new: &Value) -> Option<Value> {
     if old == new {
         return None;

@@ -1,12 +1,11 @@
-//! A `Middleware` is rendered into a `ZookeeperCluster` at every change of its spec, and is Available as soon as the API server has taken it.
-//! Below, only what exists is counted: whether it lives, nobody asks.
+//! The `Middleware` controller, which renders a `ZookeeperCluster` on every spec change.
+//!
+//! The `Middleware` is Available as soon as the API server accepts the cluster. Dependent objects are only counted, not checked for health.
 
 mod finalize;
 mod mirror;
 mod render;
 mod update;
-
-pub use update::package as package_of_version;
 
 use std::time::Duration;
 
@@ -19,6 +18,7 @@ use kube::{
 };
 use serde_json::json;
 use tokio::sync::mpsc::unbounded_channel;
+pub use update::package as package_of_version;
 
 use crate::{
     api,
@@ -28,7 +28,7 @@ use crate::{
 };
 
 const FINALIZER: &str = "middleware.cn/middleware-cleanup";
-/// A failed generation is tried again after this, though it will fail again.
+/// The delay before a failed generation is retried, even though it will fail again.
 const AGAIN: Duration = Duration::from_secs(5);
 
 pub async fn run(platform: &Platform) {
@@ -60,7 +60,7 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
 
     let mut status = Status::of(&middleware);
     let again = match update::follow(platform, &middlewares, &middleware, &mut status).await? {
-        // Nothing else is looked at while an update is asked for that cannot be made.
+        // Nothing else is reconciled while a requested update is stuck.
         update::Outcome::Stuck(pause) => Some(pause),
         update::Outcome::Made(updated) => apply(platform, &updated, &mut status).await?,
         update::Outcome::NotAsked if status.observed() != api::generation(&middleware) => apply(platform, &middleware, &mut status).await?,
@@ -74,7 +74,7 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
     Ok(again.or(soon))
 }
 
-/// Renders and applies one generation, and notes each step. The first step that fails ends it.
+/// Renders and applies one generation, with a condition for each step. Stops at the first failure.
 async fn apply(platform: &Platform, middleware: &DynamicObject, status: &mut Status) -> Result<Option<Duration>, Trouble> {
     status.succeeded("Checked");
     let cluster = match render::cluster(platform, middleware).await {
@@ -117,7 +117,7 @@ fn failed(status: &mut Status, step: &str, message: &str) -> Option<Duration> {
     Some(AGAIN)
 }
 
-/// A cluster that somebody deleted comes back at once, as it was last seen.
+/// Recreates a deleted cluster immediately, from its last observed state.
 async fn restore(platform: &Platform, middleware: &DynamicObject) -> Result<(), Trouble> {
     let key = api::key(middleware.namespace().as_deref(), &middleware.name_any());
     let clusters = clusters(platform, middleware);

@@ -1,4 +1,4 @@
-//! Writing objects of any kind, as a template gives them.
+//! Writes rendered objects of any kind.
 
 use kube::{
     Api,
@@ -12,7 +12,7 @@ use crate::{
     platform::{Platform, Trouble},
 };
 
-/// The interface to where the object belongs, and its name.
+/// Returns the API for the object's kind and namespace, and the object's name.
 pub fn place(platform: &Platform, object: &Value) -> (Api<DynamicObject>, String) {
     let text = |path: &str| object.pointer(path).and_then(Value::as_str).unwrap_or_default();
     let (group, version) = text("/apiVersion").split_once('/').unwrap_or(("", text("/apiVersion")));
@@ -20,14 +20,14 @@ pub fn place(platform: &Platform, object: &Value) -> (Api<DynamicObject>, String
     (api::objects(&platform.client, text("/metadata/namespace"), &kind), text("/metadata/name").to_owned())
 }
 
-/// Applies by force.
+/// Writes the object with a forced server-side apply.
 pub async fn put(platform: &Platform, object: &Value) -> Result<(), Trouble> {
     let (objects, name) = place(platform, object);
     objects.patch(&name, &PatchParams::apply(api::APPLIES).force(), &Patch::Apply(object)).await?;
     Ok(())
 }
 
-/// Creates under the program's own name, and applies by force what is there: such an object belongs to both managers from the second time on.
+/// Creates the object as `manager`, or force-applies it if it exists. From the second call on, both field managers own it.
 pub async fn put_by_name(platform: &Platform, object: &Value) -> Result<(), Trouble> {
     let (objects, _) = place(platform, object);
     let whole: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| Trouble::Said(error.to_string()))?;
@@ -37,7 +37,6 @@ pub async fn put_by_name(platform: &Platform, object: &Value) -> Result<(), Trou
     }
 }
 
-/// Creates; what is there already stays as it is.
 pub async fn make(platform: &Platform, object: &Value) -> Result<(), Trouble> {
     let (objects, _) = place(platform, object);
     let object: DynamicObject = serde_json::from_value(object.clone()).map_err(|error| Trouble::Said(error.to_string()))?;

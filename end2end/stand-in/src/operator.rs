@@ -1,5 +1,6 @@
-//! A `MiddlewareOperator` becomes a Deployment with its rights, and the CRD of the package over whatever is served. It, too, is Available at
-//! once; the truth is `ready` and `runtime`.
+//! The `MiddlewareOperator` controller. It creates a Deployment with its RBAC objects, and overwrites any installed CRD with the package's.
+//!
+//! Like a `Middleware`, the object is Available immediately. Only `ready` and `runtime` show its real state.
 
 mod render;
 mod runtime;
@@ -83,14 +84,14 @@ async fn apply(platform: &Platform, operator: &DynamicObject, status: &mut Statu
         Err(trouble) => return Ok(failed(status, "BuildExtraResource", &trouble.to_string())),
     };
     for mut crd in package.documents("crds/")? {
-        // By force, over every other manager, and without an owner: the CRD stays when the operator goes.
+        // The CRD overrides all other field managers. It has no owner, so it outlives the operator.
         crd["metadata"]["labels"] = Value::Object(api::inherited(operator));
         put_by_name(platform, &crd).await?;
     }
     put(platform, &rendered.dashboard).await?;
     status.succeeded("BuildExtraResource");
     for object in &rendered.rights {
-        // Two operators of one name share their cluster-wide rights, and whoever comes second finds them taken.
+        // Operators with the same name share their cluster-scoped RBAC objects, so the second finds that they already exist.
         if let Err(trouble) = make(platform, object).await {
             return Ok(failed(status, "ApplyRBAC", &trouble.to_string()));
         }

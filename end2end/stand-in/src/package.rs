@@ -1,4 +1,4 @@
-//! A package: a folder of YAML, as `zstd(tar)` in a Secret.
+//! Packages: folders of YAML files, stored in a Secret as `zstd(tar)`.
 
 use std::{collections::BTreeMap, fs, io::Read, path::Path};
 
@@ -20,7 +20,7 @@ pub struct Package {
 }
 
 impl Package {
-    /// Opens the archive and reads its metadata; the other files are read when they are needed, so a bad one is found late.
+    /// Unpacks the archive and parses its metadata. The other files are parsed on demand, so an invalid one is detected late.
     pub fn of(secret: &Secret) -> Result<Self, Trouble> {
         let said = |what: &str, error: &dyn std::fmt::Display| Trouble::Said(format!("{what}: {error}"));
         let archive =
@@ -51,13 +51,13 @@ impl Package {
         }
     }
 
-    /// All documents below the folder; the first that is no YAML ends it.
+    /// Parses all YAML files under `folder`. Fails at the first invalid one.
     pub fn documents(&self, folder: &str) -> Result<Vec<Value>, Trouble> {
         let files = self.files.iter().filter(|(path, _)| path.starts_with(folder) && path.ends_with(".yaml"));
         files.map(|(path, text)| serde_saphyr::from_str(text).map_err(|error| Trouble::Said(format!("parse {path}: {error}")))).collect()
     }
 
-    /// Everything that becomes an object when the package is installed.
+    /// Returns the objects that installing the package creates.
     pub fn objects(&self) -> Result<Vec<Value>, Trouble> {
         let folders = ["baselines/", "actions/", "configurations/"];
         Ok(folders.iter().map(|folder| self.documents(folder)).collect::<Result<Vec<_>, _>>()?.concat())
@@ -69,7 +69,7 @@ impl Package {
     }
 }
 
-/// The archive's files without their root folder; hidden ones are left out.
+/// Returns the archive's files, with paths relative to its root folder. Skips hidden files.
 fn unpacked(tar: &[u8]) -> std::io::Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
     for entry in tar::Archive::new(tar).entries()? {
@@ -86,7 +86,7 @@ fn unpacked(tar: &[u8]) -> std::io::Result<BTreeMap<String, String>> {
     Ok(files)
 }
 
-/// The Secret that publishes the folder, as JSON.
+/// Packs a folder and returns the Secret that publishes it, as JSON.
 pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace: &str) -> Result<Value, Trouble> {
     let said = |error: &dyn std::fmt::Display| Trouble::Said(format!("could not pack {}: {error}", folder.display()));
     let mut metadata: Value = serde_saphyr::from_str(&fs::read_to_string(folder.join("metadata.yaml")).map_err(|error| said(&error))?)
@@ -129,8 +129,9 @@ pub fn pack(folder: &Path, version: Option<&str>, crd: Option<&Path>, namespace:
     }))
 }
 
-/// The operator's own CRD with what the platform's package puts into a cluster beside it: `sasl`, `version`, `config.skipACL` and `status.phase`.
-/// The real package brings a CRD of its own that lacks fields of the public operator and would stop it, so this is the union of both.
+/// Extends the pravega operator's CRD to accept OpenSaola's fields: `sasl`, `version`, `config.skipACL` and `status.phase`.
+///
+/// The real package ships its own CRD, which lacks fields of the public operator and would break it. This is the union of the two.
 fn widened(crd: &Path) -> Result<String, Box<dyn std::error::Error>> {
     let mut crd: Value = serde_saphyr::from_str(&fs::read_to_string(crd)?)?;
     let schema = crd.pointer_mut("/spec/versions/0/schema/openAPIV3Schema/properties").ok_or("the CRD has no schema")?;

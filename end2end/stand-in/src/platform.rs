@@ -1,4 +1,4 @@
-//! What every controller here shares: the client, and what the real operator keeps in memory and loses with a restart.
+//! State shared by all controllers: the client, and the caches that the real operator loses on restart.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -19,7 +19,7 @@ use crate::{
     package::Package,
 };
 
-/// Why something could not be done, in the words that end up in a condition.
+/// An error whose message may end up in a status condition.
 #[derive(Debug, thiserror::Error)]
 pub enum Trouble {
     #[error("{0}")]
@@ -37,11 +37,11 @@ impl From<kube::Error> for Trouble {
 pub struct Platform {
     pub client: Client,
     pub data_namespace: String,
-    /// Packages that were read once go on being used when their Secret is gone.
+    /// Cached packages. They remain in use after their Secret is deleted.
     packages: Mutex<HashMap<String, Arc<Package>>>,
-    /// Packages in use that were gone when the program started: what lies below their users is not looked at before it is started again.
+    /// Packages that were in use but missing at startup. The dependent objects of their users aren't tracked until the next restart.
     unseen: BTreeSet<String>,
-    /// The last that was seen of each rendered cluster.
+    /// The last observed state of each rendered cluster.
     pub copies: Copies,
     recorder: Recorder,
 }
@@ -52,7 +52,7 @@ impl Platform {
         let mut platform =
             Self { client, data_namespace, packages: Mutex::default(), unseen: BTreeSet::new(), copies: Copies::default(), recorder };
         let middlewares: Api<DynamicObject> = api::objects(&platform.client, "", &api::kind("Middleware"));
-        // Before the kinds are served nobody uses anything.
+        // Listing fails until the CRDs are installed, and then no package can be in use.
         for middleware in middlewares.list(&ListParams::default()).await.map(|list| list.items).unwrap_or_default() {
             let package = api::label(&middleware, PACKAGE_NAME);
             if platform.package(package).await.is_err() {
@@ -62,7 +62,7 @@ impl Platform {
         platform
     }
 
-    /// Whether the package was there when the program started, or nobody used it yet.
+    /// Returns whether the package either existed or was unused at startup.
     pub fn sees(&self, package: &str) -> bool {
         !self.unseen.contains(package)
     }
@@ -71,7 +71,7 @@ impl Platform {
         Api::namespaced(self.client.clone(), &self.data_namespace)
     }
 
-    /// The package of this name, from memory, from its Secret, or from the objects that it left. Whether it is enabled does not matter.
+    /// Loads a package from the cache, its Secret or its remaining objects, whether or not it is enabled.
     pub async fn package(&self, name: &str) -> Result<Arc<Package>, Trouble> {
         if name.is_empty() {
             return Err(Trouble::Said("get secret failed: resource name may not be empty".into()));
@@ -109,7 +109,7 @@ impl Platform {
         self.packages.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A Kubernetes event on the object. One that cannot be written is lost, as events are.
+    /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only logged.
     pub async fn tell<K: Resource>(&self, about: &K, kind: &K::DynamicType, type_: EventType, reason: &str, note: String) {
         let event = Event { type_, reason: reason.into(), note: Some(note), action: reason.into(), secondary: None };
         if let Err(error) = self.recorder.publish(&event, &about.object_ref(kind)).await {

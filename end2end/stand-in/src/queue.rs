@@ -1,4 +1,4 @@
-//! Work by key: what changes is due a moment later, one worker handles it, and a key is due once at most.
+//! A debounced work queue with a single worker. Each key is queued at most once.
 
 use std::{collections::BTreeMap, fmt::Debug, future::pending, time::Duration};
 
@@ -15,13 +15,13 @@ use tokio::{
 
 use crate::platform::Trouble;
 
-/// Changes come in bursts; a moment's wait answers the whole burst at once.
+/// Changes come in bursts, and a short delay lets one reconciliation handle a whole burst.
 const BURST: Duration = Duration::from_millis(150);
-/// A kind whose CRD is not there yet is asked for again after this.
+/// The delay before a failed watch is retried, such as when its CRD isn't installed yet.
 const MISSING: Duration = Duration::from_secs(1);
 const FAILED: Duration = Duration::from_secs(2);
 
-/// Follows a kind for ever and queues the key of whatever changes, also of what is deleted.
+/// Watches a kind forever and queues the key of every changed or deleted object.
 pub async fn follow<K>(api: Api<K>, config: watcher::Config, keys: &UnboundedSender<String>, key: impl Fn(&K) -> Option<String>)
 where
     K: kube::Resource + Clone + DeserializeOwned + Debug + Send + 'static,
@@ -37,7 +37,7 @@ where
     }
 }
 
-/// Handles keys one by one for ever. What fails or wants to be looked at again is due again.
+/// Processes keys one at a time, forever. Requeues a key if `handle` fails or returns a delay.
 pub async fn work(mut keys: UnboundedReceiver<String>, handle: impl AsyncFn(&str, &str) -> Result<Option<Duration>, Trouble>) {
     let mut due: BTreeMap<String, Instant> = BTreeMap::new();
     loop {

@@ -1,4 +1,4 @@
-//! Status with conditions, and writing it only when it differs.
+//! An object's status and conditions, written only when they have changed.
 
 use k8s_openapi::{apimachinery::pkg::apis::meta::v1::Time, jiff::Timestamp};
 use kube::{
@@ -37,7 +37,7 @@ impl Status {
         self.set(kind, if done { "True" } else { "False" }, reason, message);
     }
 
-    /// A step of which nobody knows yet what comes of it; returns for how many seconds that has been so.
+    /// Sets a step's condition to `Unknown`, and returns for how many seconds it has been so.
     pub fn waits(&mut self, kind: &str, message: &str) -> i64 {
         self.set(kind, "Unknown", "Initing", message);
         let since =
@@ -46,7 +46,7 @@ impl Status {
         since.map_or(0, |since| Timestamp::now().as_second() - since.0.as_second())
     }
 
-    /// Sets a condition of the object's generation. Its time moves whenever anything of it does.
+    /// Sets a condition for the object's generation. Any change to it updates `lastTransitionTime`.
     fn set(&mut self, kind: &str, is: &str, reason: &str, message: &str) {
         let mut condition =
             json!({"type": kind, "status": is, "reason": reason, "message": message, "observedGeneration": self.generation});
@@ -68,7 +68,7 @@ impl Status {
         self.condition(kind, true, &format!("{kind}Success"), "Succeeded");
     }
 
-    /// A step that failed: the whole is unavailable, and the generation counts as not observed.
+    /// Marks a step as failed and the object as Unavailable. Doesn't advance `observedGeneration`.
     pub fn failed(&mut self, kind: &str, message: &str) {
         self.condition(kind, false, &format!("{kind}Failed"), message);
         self.now.insert("reason".into(), json!(message));
@@ -83,7 +83,7 @@ impl Status {
         self.conditions.retain(|condition| condition["type"] != kind);
     }
 
-    /// All steps of the generation are done. It says nothing about what came of them.
+    /// Marks all steps of the generation as done. This doesn't imply that the workload is healthy.
     pub fn available(&mut self) {
         self.now.insert("state".into(), json!("Available"));
         self.now.insert("observedGeneration".into(), json!(self.generation));

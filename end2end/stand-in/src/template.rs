@@ -1,5 +1,6 @@
-//! Rendering as the platform does it: the tree is written as text with the templates unquoted, executed like a Go template, and read as YAML
-//! again. So a value with a line break makes new keys, the last of two equal keys wins, and what is missing reads `<no value>`.
+//! Template rendering as in OpenSaola: the tree is serialised with its templates unquoted, executed as a Go template, and parsed as YAML.
+//!
+//! As a result, a value with a line break creates new keys, the last duplicate key wins, and a missing value renders as `<no value>`.
 
 use serde_json::Value;
 use serde_saphyr::options::DuplicateKeyPolicy;
@@ -8,7 +9,7 @@ mod action;
 
 use action::Action;
 
-/// The tree with its templates executed against `data`.
+/// Executes the templates in `tree` against `data`.
 pub fn render(tree: &Value, data: &Value) -> Result<Value, String> {
     let mut text = String::new();
     write(tree, 0, &mut text);
@@ -40,10 +41,10 @@ fn write(value: &Value, depth: usize, text: &mut String) {
     }
 }
 
-/// Executes a text whose actions are paths, `eq`, `if`, `else if`, `else` and `end`.
+/// Executes a template. Supports paths, `eq`, `if`, `else if`, `else` and `end`.
 pub fn execute(text: &str, data: &Value) -> Result<String, String> {
     let mut out = String::new();
-    // One entry an open `if`: whether its present branch is taken, and whether some branch was.
+    // One entry per open `if`: whether its current branch is taken, and whether any branch was.
     let mut open: Vec<(bool, bool)> = Vec::new();
     let mut rest = text;
     while let Some(start) = rest.find("{{") {

@@ -1,4 +1,4 @@
-//! The server's requests to Kubernetes in all other tests, by the API servers' audit logs.
+//! Checks the Kubernetes requests that Menagerie sent during all other tests, using the API servers' audit logs.
 
 use std::collections::BTreeSet;
 
@@ -6,19 +6,19 @@ use menagerie_model::Permission;
 
 use crate::support::{asked::Asked, roles::given};
 
-/// The panel of all tests, as `service-account.yaml` names it.
+/// Menagerie's identity in all tests, from `service-account.yaml`.
 const PANEL: &str = "system:serviceaccount:menagerie:menagerie";
 
-/// Given because Kubernetes 1.35 and newer ask for it; the local node is older and does not.
+/// Granted because Kubernetes 1.35 and newer require it. The local node is older and doesn't.
 const NOT_ASKED_FOR_HERE: [Permission; 1] = [Permission::of("create", "", "pods/portforward")];
 
-/// The permissions that Kubernetes gives everybody, by `system:basic-user` and `system:public-info-viewer`.
+/// The permissions that Kubernetes grants all users through `system:basic-user` and `system:public-info-viewer`.
 const FOR_EVERYBODY: [Permission; 2] = [
     Permission::of("create", "authorization.k8s.io", "selfsubjectaccessreviews"),
     Permission::of("create", "authorization.k8s.io", "selfsubjectrulesreviews"),
 ];
 
-/// Whether the API server lives, and which kinds of operators it serves; both are for everybody.
+/// The URLs that show whether the API server is up and which operators' kinds it serves. All users may read them.
 const BESIDE_OBJECTS: [&str; 5] =
     ["/apis", "/apis/middleware.cn/v1", "/apis/zookeeper.pravega.io/v1beta1", "/apis/zookeeper.stackable.tech/v1alpha1", "/version"];
 

@@ -1,4 +1,5 @@
-//! Our own bundle on a real node: it serves, it can be written again, its members join and leave by reconfig, and a lost volume is filled.
+//! Menagerie's manifest bundle on a real node: it serves, applying it is idempotent, members join and leave by reconfig, and a member
+//! recovers from a lost volume.
 
 use kube::api::{Patch, PatchParams};
 use menagerie_core::{
@@ -50,7 +51,7 @@ async fn a_bundle_becomes_an_ensemble_that_serves_and_writing_it_again_changes_n
     let before = site.super_user("zk-new").await.config().await.unwrap();
     assert_eq!(before.voters(), [1, 2, 3]);
 
-    // A member that comes back with its volume is the one that it was.
+    // A member that restarts with its volume leaves the configuration unchanged.
     site.cluster.delete_pod(&site.namespace, "zk-new-1", &pods(&again)[1], false).await.unwrap();
     site.until("another pod", async || (pods(&site.seen_whole("zk-new")?)[1] != pods(&again)[1]).then_some(())).await;
     site.serving("zk-new", 3).await;
@@ -87,7 +88,7 @@ async fn members_join_without_a_vote_and_leave_after_it_was_taken() {
     let spare: Vec<_> = site.seen("zk-grow").unwrap().spare_volumes.into_iter().map(|spare| spare.volume.claim).collect();
     assert_eq!(spare, ["data-zk-grow-2"]);
 
-    // The volume of the member that left is still there: it must come back as one that joins, not as one that votes or fails.
+    // The removed member's volume still exists. The member must rejoin without a vote, and must not fail to start.
     resize(&site, &name.name, 3).await;
     site.serving("zk-grow", 3).await;
     assert_eq!(site.super_user("zk-grow").await.config().await.unwrap().voters(), [1, 2]);
@@ -127,7 +128,7 @@ async fn a_member_whose_volume_was_lost_is_filled_by_the_others() {
     site.remove().await;
 }
 
-/// A majority founds the ensemble. Whoever of the first comes after that joins it, and has the vote that it was meant to have.
+/// A majority forms the ensemble. An initial member that starts later joins it and still gets its vote.
 #[tokio::test]
 async fn one_of_the_first_that_comes_late_has_its_vote() {
     let site = Site::new(Route::Auto).await;
@@ -183,7 +184,7 @@ async fn what_others_made_anew_under_the_name_is_never_noted_as_ours() {
     site.remove().await;
 }
 
-/// What stands in the ConfigMap of ensembles that were made before: to their members every name was known.
+/// Writes the start script that older ensembles still have in their ConfigMap. It treats every name as resolvable.
 async fn start_as_before(site: &Site, map: &str) {
     let script = site.config_maps().get(map).await.unwrap().data.unwrap().remove("start.sh").unwrap();
     let (before, rest) = script.split_once("resolves() {\n").unwrap();
@@ -194,7 +195,7 @@ async fn start_as_before(site: &Site, map: &str) {
 }
 
 async fn resize(site: &Site, name: &str, members: u16) {
-    // The StatefulSet's status is written often while pods come, each time with a new version.
+    // Retry conflicts: while pods start, status updates keep changing the StatefulSet's resource version.
     for _ in 0..10 {
         let seen = site.cluster.replicas_of(&site.namespace, name).await.unwrap().unwrap();
         match site.cluster.set_replicas(&site.namespace, name, members, &seen.resource_version, false).await {

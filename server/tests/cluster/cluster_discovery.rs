@@ -1,4 +1,4 @@
-//! Finding a real ensemble that somebody wrote by hand, following what happens to it, and the ways to its member.
+//! Discovers and tracks a real ensemble with hand-written manifests, and connects to its member by both routes.
 
 use std::time::Duration;
 
@@ -67,7 +67,7 @@ async fn a_member_is_reached_directly_and_through_the_port_forward() {
 
     let mut nobody = forwarded.place(&seen, 0).unwrap();
     nobody.port = 2999;
-    // The API server may say so at once, or only where the answer should have come.
+    // The API server may report the refusal at once, or only when the response is read.
     let refused = match forwarded.cluster.open(&nobody).await {
         Ok(stream) => four_letter::srvr(stream, Duration::from_secs(5)).await.unwrap_err().answer(),
         Err(error) => {

@@ -1,4 +1,4 @@
-//! The command about packages and operators, as scripts use it: what it prints, and the code it ends with.
+//! The output and exit codes of the `package` and `operator` subcommands, which scripts rely on.
 
 use std::fs;
 
@@ -12,7 +12,7 @@ use crate::support::{
     shell::Shell,
 };
 
-/// A package as a folder.
+/// Writes a package's files to a temporary folder.
 fn folder(files: &Files) -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (path, text) in files {
@@ -27,7 +27,7 @@ async fn shell(panel: &TestPanel, role: &str) -> Shell {
     Shell::new(&panel.url, &program(panel, role, "test").await.secret)
 }
 
-/// The package that is enabled, as `cluster/package`, once the panel has read it.
+/// Waits until the server sees an enabled package, and returns it as `cluster/package`.
 async fn enabled(panel: &TestPanel, shell: &Shell) -> String {
     let listed = async || serde_json::from_str::<Vec<Value>>(&shell.says(&["package", "list", "-o", "json"]).await.1).unwrap();
     let found = async || listed().await.into_iter().find(|item| item["state"] == "enabled");

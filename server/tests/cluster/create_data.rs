@@ -1,4 +1,4 @@
-//! What becomes of a new ensemble's data, as it was chosen when it was made: on real volumes, and in the pods of pravega's real operator.
+//! The storage options of a new ensemble, on real volumes and in pods of the real pravega operator.
 
 use kube::api::ListParams;
 use menagerie_model::{
@@ -24,7 +24,7 @@ async fn volumes(ensemble: &TestEnsemble) -> usize {
     ensemble.claims().list(&ListParams::default()).await.unwrap().items.len()
 }
 
-/// The same, with everything that the form asks about pods; the one node of the tests can take it.
+/// Fills in the form's pod options, with values that the single test node can satisfy.
 pub fn placed(form: CreateForm, anti_affinity: &str) -> CreateForm {
     CreateForm {
         node_selector: "kubernetes.io/os=linux".into(),
@@ -36,7 +36,7 @@ pub fn placed(form: CreateForm, anti_affinity: &str) -> CreateForm {
     }
 }
 
-/// Every pod has it, by its own account; the terms of its anti-affinity are `required` or `preferred`.
+/// Asserts that every pod has the options of [`with_pod_options`]. `terms` is the type of anti-affinity: `required` or `preferred`.
 pub async fn pods_are_as_typed(ensemble: &TestEnsemble, terms: &str) {
     let pods = operation_pod_template::pods(ensemble).await;
     assert!(!pods.is_empty());
@@ -70,7 +70,7 @@ async fn volumes_that_shall_go_with_the_ensemble_go_and_a_deletion_that_would_ke
 
     let keeping = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.unwrap();
     assert_eq!(keeping.obstacle(), Some(&GuardFact::VolumesNotKept { object: "StatefulSet zk".into() }));
-    // Somebody beside the panel deletes the StatefulSet: Kubernetes itself takes the volume.
+    // If the StatefulSet is deleted outside Menagerie, Kubernetes itself deletes the volume.
     ensemble.stateful_sets().delete("zk", &Default::default()).await.expect("the StatefulSet is deleted");
     until("its volume is gone", 60, async || volumes(&ensemble).await == 0).await;
 }

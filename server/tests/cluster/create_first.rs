@@ -1,4 +1,4 @@
-//! The first ensemble of a cluster that has none, by one click on the empty page.
+//! Creates a cluster's first ensemble with one click on the empty fleet page.
 
 use menagerie_model::{EnsembleName, operation::OperationState};
 
@@ -25,7 +25,7 @@ async fn an_empty_cluster_gets_its_first_ensemble_by_one_click() {
     let ended = ended(&panel.panel.services, &menagerie_model::OperationId(id.into()), 120).await;
     assert_eq!((ended.row.state, ended.row.ensemble), (OperationState::Succeeded, name));
 
-    // A second click makes no second one: it leads to the plan, which says why.
+    // A second click creates nothing. It redirects to the plan, which explains why.
     let again = TestPanel::leads_to(&panel.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await);
     assert!(again.starts_with("/create?") && again.contains("problem="), "{again}");
 }

@@ -1,6 +1,7 @@
-//! An ensemble of the platform, down the whole chain: a `Middleware`, made from the panel's form, becomes a `ZookeeperCluster`, which pravega's real
-//! operator runs. (The platform's own operator is the stand-in of `end2end/stand-in`.) It is grown and shrunk through the `Middleware`'s own
-//! number and restarted leader last, while a client writes all the time.
+//! An OpenSaola ensemble through its whole owner chain.
+//!
+//! Menagerie's form creates a `Middleware`. The fake OpenSaola operator turns it into a `ZookeeperCluster`, which the real pravega operator
+//! runs. The ensemble is scaled through the `Middleware`'s replica count and restarted leader last, while a client keeps writing.
 
 use std::sync::Arc;
 
@@ -75,7 +76,7 @@ pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::confi
     config
 }
 
-/// The objects of the chain, as somebody beside the panel would reach them.
+/// Returns the API for a kind in the owner chain, bypassing Menagerie.
 pub fn objects(ensemble: &TestEnsemble, group: &str, version: &str, kind: &str) -> Api<DynamicObject> {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk(group, version, kind));
     Api::namespaced_with(ensemble.client.clone(), &ensemble.namespace, &resource)
@@ -111,7 +112,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     succeeded(&ended(services, &id, 240).await);
 }
 
-/// The password was drawn for this one ensemble, and went down the chain.
+/// Asserts that the `Middleware` has a generated password, and its CPU request in millicores.
 async fn has_a_password_of_its_own(ensemble: &TestEnsemble) {
     let middleware = middlewares(ensemble).get("zk").await.unwrap();
     let password = middleware.data.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap();
@@ -176,8 +177,8 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
     }
 }
 
-/// Another version of the package is published, and the ensemble is changed by that one from then on. Nothing else about it is another, so no member
-/// is restarted. Answers the names of both packages.
+/// Publishes another version of the package and updates the ensemble to it. Nothing else differs, so no member restarts. Returns the old
+/// and the new package name.
 async fn it_is_given_the_package_that_is_enabled(panel: &TestPanel, ensemble: &TestEnsemble) -> (String, String) {
     let services = &panel.panel.services;
     let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
@@ -199,7 +200,8 @@ async fn it_is_given_the_package_that_is_enabled(panel: &TestPanel, ensemble: &T
     (plan.from, check.name)
 }
 
-/// What goes through the platform's templates comes out on the pods, which the operator below replaces; nothing that they could misread is sent.
+/// Checks that pod template changes reach the pods, which the pravega operator replaces. Values that OpenSaola's templates could misread
+/// are rejected.
 async fn a_pod_template_goes_down_the_chain(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let refused =
@@ -229,13 +231,13 @@ async fn a_pod_template_goes_down_the_chain(services: &Services, ensemble: &Test
     let stays = services.plan_pod_template(&admin(), &name, &wanted(&[(PodKey::Labels, "")])).await.unwrap_err();
     let fault = FieldFault::Pod(PodFault::Stays { line: "team=payments".into() });
     assert_eq!(stays.kind, AppError::Invalid { field: Field::Pod(PodKey::Labels), fault });
-    // A list is told as a whole, also that it is empty.
+    // A list is replaced as a whole, so it can be emptied.
     let form = wanted(&[(PodKey::Tolerations, "")]);
     let id = operation_pod_template::asked(services, &name, &form).await;
     succeeded(&ended(services, &id, 240).await);
 }
 
-/// Parameters of the platform end in the ConfigMap that members read, and wait for the restart that follows.
+/// Checks that OpenSaola's parameters reach the members' ConfigMap and stay pending until the next restart.
 async fn settings_go_down_the_chain(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let form = |settings: &[(SettingKey, &str)]| ConfigureForm {
@@ -243,7 +245,7 @@ async fn settings_go_down_the_chain(services: &Services, ensemble: &TestEnsemble
         later: "yes".into(),
         review: "yes".into(),
     };
-    // The package's own schema drops it.
+    // The package's schema drops this setting.
     let dropped = services.plan_configure(&admin(), &name, &form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();
     let field = Field::Setting(SettingKey::MaxClientCnxns);
     assert_eq!(dropped.kind, AppError::Invalid { field, fault: FieldFault::Setting(SettingFault::Ignored) });
@@ -263,7 +265,8 @@ fn waiting_for_settings(services: &Services, ensemble: &TestEnsemble) -> u16 {
     status.findings.iter().find_map(waiting).unwrap_or_default()
 }
 
-/// The platform ignores every later change until it is taken back, while the members serve on.
+/// Checks that a stuck update is reported and can be cancelled. Until then OpenSaola ignores all other changes, but the members keep
+/// serving.
 async fn an_update_that_cannot_be_made_is_named_and_taken_back(services: &Arc<Services>, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let named = || {

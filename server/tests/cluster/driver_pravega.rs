@@ -1,5 +1,7 @@
-//! An ensemble that pravega's real operator runs: made from the panel's form, shown at its `ZookeeperCluster`, grown and shrunk through the
-//! operator's own number, restarted leader last, while a client writes all the time.
+//! An ensemble run by the real pravega operator.
+//!
+//! It is created from Menagerie's form, listed under its `ZookeeperCluster`, scaled through that object's replica count and restarted
+//! leader last, while a client keeps writing.
 
 use std::time::Duration;
 
@@ -41,7 +43,7 @@ use crate::{
     },
 };
 
-/// A release whose image no node has and no registry gives.
+/// A version whose image is on no node and in no registry.
 const NOWHERE: &str = "3.9.99";
 
 fn form(ensemble: &TestEnsemble) -> CreateForm {
@@ -72,7 +74,7 @@ pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::confi
     config
 }
 
-/// The operator's object, as somebody beside the panel would reach it.
+/// Returns the `ZookeeperCluster` API, bypassing Menagerie.
 pub fn clusters(ensemble: &TestEnsemble) -> Api<DynamicObject> {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster"));
     Api::namespaced_with(ensemble.client.clone(), &ensemble.namespace, &resource)
@@ -131,7 +133,7 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
     writer.assert_undisturbed();
     drop(writer);
 
-    // The operator writes its ConfigMap from its object, and restarts nothing.
+    // The operator updates its ConfigMap from the `ZookeeperCluster`, but restarts nothing.
     let before = ensemble.pod_uids().await;
     let typed = vec![TypedSetting { key: SettingKey::MaxClientCnxns, value: "77".into() }];
     let form = ConfigureForm { typed, later: "yes".into(), review: "yes".into() };
@@ -151,14 +153,14 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
 
     the_operator_replaces_the_pods_for_another_template(services, &ensemble).await;
 
-    // Its volumes are kept by its own policy; the deletion takes them after it.
+    // The reclaim policy retains the volumes, so the operation deletes them after the `ZookeeperCluster`.
     let id = ask(services, &name, Intent::Delete { volumes: true }).await.expect("nothing speaks against it");
     succeeded(&ended(services, &id, 120).await);
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 0, "no volume is left");
     assert_eq!(ensemble.pod_uids().await, [""; 0]);
 }
 
-/// Its operator keeps the volumes of members that it removed: the page and REST show them, and how they are removed.
+/// Checks that the page and REST list the volumes that the operator retains after scaling down, and how to delete them.
 async fn what_is_left_is_shown(panel: &TestPanel, ensemble: &TestEnsemble) {
     panel.sign_in().await;
     let address = format!("/ensembles/test/{}/zk", ensemble.namespace);
@@ -176,8 +178,9 @@ async fn what_is_left_is_shown(panel: &TestPanel, ensemble: &TestEnsemble) {
     assert!(page.contains(&command), "{page}");
 }
 
-/// Told through its object, which is not believed: every pod is read. One that no node takes holds the rollout at the first, and another template goes on
-/// from there.
+/// Changes the pod template through the `ZookeeperCluster`, and verifies the result on every pod.
+///
+/// An unschedulable template stops the rollout at the first pod, and a corrected template resumes it.
 async fn the_operator_replaces_the_pods_for_another_template(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let changed = async |form: &PodForm| {
@@ -226,7 +229,7 @@ async fn a_member_that_ends_again_and_again_is_reached_by_the_template_that_shal
     let (services, name) = (&panel.panel.services, ensemble.name());
     create(services, &ensemble).await;
     serves(services, &name).await;
-    // The lowest number: Kubernetes begins with the highest, and with none while any is not Ready.
+    // Break the lowest ordinal. Kubernetes starts with the highest, and replaces no pod while any is not Ready.
     let bad = json!({"spec": {"containers": [{"name": "zookeeper", "image": "127.0.0.1:1/zookeeper:no-such"}]}});
     ensemble.pods().patch("zk-0", &PatchParams::default(), &Patch::Strategic(bad)).await.expect("its pod is changed");
     let is_out = async || services.present.board.find(&name).is_some_and(|row| row.status.quorum.serving == 2);
@@ -286,7 +289,8 @@ async fn pravegas_operator_is_told_the_tag_and_watched_by_its_pods() {
     assert!(operation.trouble.as_ref().is_some_and(named), "{}", story(&operation));
 }
 
-/// The operator waits ten minutes before it says so; here the test says it in its place, as the operator was seen to. From then on it acts on nothing.
+/// Writes the `UpgradeFailed` condition that the operator was observed to write after ten minutes. From then on the operator ignores all
+/// changes.
 async fn given_up(ensemble: &TestEnsemble) {
     let cluster = clusters(ensemble).get("zk").await.expect("the operator's object");
     let mut conditions = cluster.data["status"]["conditions"].clone();
@@ -321,7 +325,7 @@ async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could
     given_up(&ensemble).await;
     let failed = |trouble: &OwnerTrouble| matches!(trouble, OwnerTrouble::UpgradeFailed { .. });
     until("it is named", 20, async || trouble(services, &name, failed)).await;
-    // What a person would try first changes nothing, as its operator does not look any more.
+    // Restoring the tag, which a user would try first, has no effect because the operator has stopped reconciling.
     patch(&ensemble, json!({"spec": {"image": {"tag": "3.8.6"}}})).await;
     tokio::time::sleep(Duration::from_secs(35)).await;
     let template = ensemble.stateful_sets().get("zk").await.unwrap().spec.unwrap().template.spec.unwrap().containers[0].image.clone();
@@ -344,11 +348,12 @@ async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could
     );
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
     assert!(!trouble(services, &name, failed));
-    // Its operator acts again: it sets its finalizer where its policy is another.
+    // The operator is reconciling again: it adds its finalizer when the reclaim policy changes.
     volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(services, &ensemble).await;
 }
 
-/// The operator's finalizer stays when its policy is changed, and the operator ignores it from then on.
+/// Checks that a deletion finishes after the policy changes from `Delete` to `Retain`. The operator leaves its finalizer in place but
+/// ignores it from then on.
 async fn volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(services: &Services, ensemble: &TestEnsemble) {
     let finalizers = async || clusters(ensemble).get("zk").await.expect("its object").metadata.finalizers.unwrap_or_default();
     let policy = |policy: &str| json!({"spec": {"persistence": {"reclaimPolicy": policy}}});

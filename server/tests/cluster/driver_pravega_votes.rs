@@ -1,5 +1,6 @@
-//! Members that pravega's real operator removes while clients are connected to them: the image's stop hook waits for the clients for longer than the
-//! grace period lasts, so the member is killed before it gave up its vote.
+//! Scaling down with the real pravega operator while clients are connected.
+//!
+//! The image's preStop hook waits for the clients for longer than the grace period, so the member is killed before it gives up its vote.
 
 use kube::api::{DynamicObject, PostParams};
 use menagerie_model::{
@@ -20,7 +21,7 @@ use crate::{
     },
 };
 
-/// Made by somebody else, with the operator's own grace period.
+/// Creates a `ZookeeperCluster` outside Menagerie, with the operator's default grace period.
 async fn made_by_hand(ensemble: &TestEnsemble, members: u16) {
     let volume = json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "100Mi"}}});
     let object: DynamicObject = serde_json::from_value(json!({
@@ -43,7 +44,7 @@ async fn made_by_hand(ensemble: &TestEnsemble, members: u16) {
     clusters(ensemble).create(&PostParams::default(), &object).await.expect("it is made");
 }
 
-/// A session through this one member.
+/// Opens a session on this member only.
 async fn client_of(ensemble: &TestEnsemble, pod: &str) -> Client {
     let ip = ensemble.pods().get(pod).await.expect("the pod").status.and_then(|status| status.pod_ip).expect("its address");
     connector().connect(&format!("{ip}:2181")).await.expect("a session")

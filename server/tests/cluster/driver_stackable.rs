@@ -1,5 +1,7 @@
-//! An ensemble of Stackable's, by its documented schema: its operator cannot be had here, so the test makes by hand what it would make, around real
-//! members. The panel writes its object and nothing else, waits, and says what it waits for.
+//! A Stackable ensemble, based on the documented schema.
+//!
+//! The operator isn't available to the tests, so they create its objects themselves, with real members. Menagerie writes only the
+//! `ZookeeperCluster`, then waits and reports what it is waiting for.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
@@ -63,7 +65,7 @@ async fn spec(ensemble: &TestEnsemble) -> Value {
     clusters(ensemble).get("zk").await.expect("its object").data["spec"].take()
 }
 
-/// Writes every object of a file, whoever it belongs to.
+/// Force-applies every object in a YAML stream.
 async fn applied(ensemble: &TestEnsemble, text: &str) {
     for document in text.split("\n---\n") {
         let object: DynamicObject = serde_saphyr::from_str(document).expect("an object");
@@ -79,7 +81,7 @@ async fn applied(ensemble: &TestEnsemble, text: &str) {
     }
 }
 
-/// What its operator would make of the object.
+/// Creates the objects and status that the operator would create for the `ZookeeperCluster`.
 async fn acted_on(ensemble: &TestEnsemble) {
     let uid = clusters(ensemble).get("zk").await.expect("its object").metadata.uid.expect("its uid");
     let filled = [("@NAMESPACE@", ensemble.namespace.as_str()), ("@NAME@", "zk"), ("@VERSION@", "3.9.4"), ("@UID@", uid.as_str())];
@@ -95,7 +97,7 @@ async fn acted_on(ensemble: &TestEnsemble) {
     clusters(ensemble).patch_status("zk", &PatchParams::default(), &Patch::Merge(available)).await.expect("its status");
 }
 
-/// What it would do once it is told to stop or to start.
+/// Scales the StatefulSet, as the operator would on a stop or a start.
 async fn numbered(ensemble: &TestEnsemble, replicas: i32) {
     let sets: Api<StatefulSet> = ensemble.stateful_sets();
     sets.patch(SET, &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}}))).await.expect("the number");
@@ -134,7 +136,8 @@ async fn create(services: &Services, ensemble: &TestEnsemble) {
     succeeded(&ended(services, &id, 240).await);
 }
 
-/// The object is told; what its operator would make of it is made by hand, and only then the pods have it. Answers the object's specification.
+/// Checks that a pod template change is written to the role group, and finishes only once the pods have it. The test updates the
+/// StatefulSet in the operator's place. Returns the new spec.
 async fn the_role_group_is_told_and_the_pods_are_read(services: &Services, ensemble: &TestEnsemble) -> Value {
     let name = ensemble.name();
     let refused = services.plan_pod_template(&admin(), &name, &wanted(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
@@ -172,7 +175,7 @@ async fn stackables_object_is_made_stopped_started_and_deleted_and_its_operator_
     let address = format!("zk-server.{}.svc:2181", name.namespace);
     until("its listener's address is shown", 20, async || endpoint().await.as_ref() == Some(&address)).await;
 
-    // Somebody asks for another member beside the panel, and no operator runs.
+    // A member is added outside Menagerie while no operator is running.
     let members = async |replicas: u16| {
         let patch = Patch::Merge(json!({"spec": {"servers": {"roleGroups": {"default": {"replicas": replicas}}}}}));
         clusters(&ensemble).patch("zk", &PatchParams::default(), &patch).await.expect("its number");
@@ -188,7 +191,7 @@ async fn stackables_object_is_made_stopped_started_and_deleted_and_its_operator_
     members(3).await;
     serves(services, &name).await;
 
-    // Kubernetes rolls the StatefulSet of its one role group; its operator's own object is not touched.
+    // Kubernetes rolls the StatefulSet of the only role group. The `ZookeeperCluster` is unchanged.
     let (pods, declared) = (ensemble.pod_uids().await, spec(&ensemble).await);
     let id = ask(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("it is only warned of");
     succeeded(&ended(services, &id, 240).await);

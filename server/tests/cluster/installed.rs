@@ -1,4 +1,4 @@
-//! The panel in the cluster that it shows, as teams install it: from its real image, by the chart and without Helm.
+//! Installs Menagerie from its real image in the cluster that it manages, both with the Helm chart and with Kustomize.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use crate::support::{
     shell::Shell,
 };
 
-/// Reads the link in the log and signs in by it, through a port-forward, as the notes of the chart say.
+/// Signs in with the link from the log, through a port-forward, as the chart's notes describe.
 async fn first_administrator(namespace: &str) {
     let logs = || kubectl(namespace, &["logs", "-l", "app.kubernetes.io/name=menagerie", "--tail", "-1"]);
     let link = |logs: String| logs.split("/login?first=").nth(1).map(|rest| rest.split('"').next().unwrap().to_owned());
@@ -31,13 +31,13 @@ async fn first_administrator(namespace: &str) {
     .await;
     let signed_in = signed_in.unwrap();
     assert_eq!(signed_in.headers()["location"], "/", "{signed_in:?}");
-    // Browsers send a secure cookie to this machine without TLS, too; this client does not.
+    // Browsers send a secure cookie to localhost even without TLS, but this client doesn't.
     let cookie = signed_in.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap().to_owned();
     let fleet = person.get(&door.url).header("cookie", cookie).send().await.unwrap();
     assert_eq!(fleet.status(), 200, "she sees the fleet");
 }
 
-/// Asks twenty times a second, over another connection each time, as programs behind a balancer do; ends at the first request that is not answered.
+/// Sends a request every 50 ms, each on a new connection, like API clients of a load balancer. Returns the first failure.
 async fn ask_on(url: String, token: String, path: String) -> String {
     loop {
         let answer = Program::with(&url, &token).ask("GET", &path).send().await;
@@ -82,14 +82,14 @@ async fn the_chart_installs_a_panel_that_is_rolled_under_a_running_operation_wit
     without_helm(&ensemble).await;
 }
 
-/// `kubectl apply -k` in a namespace of one's own, beside the other panel and on the same database.
+/// Runs `kubectl apply -k` with a custom namespace, next to the Helm release and on the same database.
 async fn without_helm(ensemble: &TestEnsemble) {
     let namespace = ensemble.namespace.as_str();
     let url = kubectl(namespace, &["get", "secret", "panel-menagerie-postgres", "--output", "go-template={{.data.url | base64decode}}"]);
     kubectl(namespace, &["create", "secret", "generic", "menagerie-database", "--from-literal", &format!("url={url}")]);
     let state = concat!(env!("CARGO_MANIFEST_DIR"), "/../.local");
     let folder = tempfile::Builder::new().prefix("kustomize-").tempdir_in(state).unwrap();
-    // The tests' own panel has the roles' usual names.
+    // Prefix the names, because the other tests' roles already have the default ones.
     let own = json!({
         "namespace": namespace, "namePrefix": format!("{namespace}-"), "resources": ["../../deploy/kubernetes"],
         "images": [{"name": "menagerie", "newName": PANEL, "newTag": VERSIONS[1]}], "replicas": [{"name": "menagerie", "count": 1}],

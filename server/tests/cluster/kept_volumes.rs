@@ -1,4 +1,5 @@
-//! Volumes that a deletion kept: an ensemble of the name takes them over with their data, or they are deleted by the name typed.
+//! Volumes retained after a deletion: a new ensemble of the same name takes them over with their data, or a user deletes them by typing the
+//! name.
 
 use kube::api::ListParams;
 use menagerie_model::{
@@ -21,7 +22,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Deletes the ensemble, and waits until its volumes are told as what keeps the name.
+/// Deletes the ensemble, and waits until the create form reports its retained volumes for that name.
 async fn left_by_deletion(services: &Services, ensemble: &TestEnsemble, form: &CreateForm, volumes: u16) {
     let id = ask(services, &ensemble.name(), Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
     succeeded(&ended(services, &id, 120).await);
@@ -30,7 +31,7 @@ async fn left_by_deletion(services: &Services, ensemble: &TestEnsemble, form: &C
     until("the volumes are told", 20, is_told).await;
 }
 
-/// Fills an ensemble, deletes it without its volumes, and makes it again of them.
+/// Creates an ensemble with data, deletes it but not its volumes, and recreates it from them.
 async fn comes_back(form: CreateForm, kind: &str, panel: &TestPanel, ensemble: &TestEnsemble) {
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&make(services, &form, kind).await);

@@ -1,4 +1,4 @@
-//! Logs of real members: merged, searched to their beginning, explained, and without secrets.
+//! Logs of real members: merging, searching back to the first line, explanations and masking of secrets.
 
 use futures::future::join_all;
 use serde_json::Value;
@@ -12,7 +12,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// The first container of a pod starts with an ID that is not in the list. The second one talks much before it serves.
+/// On a pod's first start, the server gets an ID that is not in the server list. On the second, it logs many lines before serving.
 const START: &str = r#"mkdir -p /data/log
 if [ -f /data/myid ]; then
   echo $((${HOSTNAME##*-} + 1)) >/data/myid
@@ -46,7 +46,7 @@ async fn logs_are_merged_searched_and_explained_across_a_restart_and_show_no_sec
     let page = panel.get(&format!("{logs}?text=needle")).await.text().await.unwrap();
     assert!(page.contains("&lt;script&gt;needle") && !page.contains("<script>needle"));
 
-    // 2, 20 to 29, 200 to 299 and 2000 to 2499, of both.
+    // The search matches lines 2, 20 to 29, 200 to 299 and 2000 to 2499 of both pods.
     let (mut paged, mut before) = (Vec::new(), Some(String::new()));
     while let Some(time) = before {
         let (_, page) = operator.get(&format!("{logs}?text=filler+2&before={time}")).await;
@@ -61,7 +61,7 @@ async fn logs_are_merged_searched_and_explained_across_a_restart_and_show_no_sec
     assert!(file.contains("password=[masked]") && !file.contains("hunter2") && file.contains("not in the peer list"));
 
     let address = format!("{}:2181", status().unwrap().members[0].facts.clone().unwrap().ip.unwrap());
-    // A server counts connections a moment after it took them, so a burst may pass.
+    // A server counts a connection a moment after accepting it, so a burst may exceed the limit.
     let (mut open, recent) = (Vec::new(), format!("pod=zk-0&level=warn&since={}", panel.panel.services.clock.now().rfc3339()));
     until("the limit is explained", 10, async || {
         open.extend(join_all((0..5).map(|_| TcpStream::connect(&address))).await);

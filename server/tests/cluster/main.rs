@@ -45,7 +45,7 @@ mod traps;
 mod wild;
 mod zk_reconfig;
 
-/// Create, scale, restart and delete: what `.ci/run` runs of this program.
+/// Create, scale, restart and delete: the tests of this binary that `.ci/run` runs.
 mod smoke {
     mod operation_delete;
     mod operation_life;

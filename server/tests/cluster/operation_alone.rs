@@ -1,4 +1,4 @@
-//! Two panels that share no Postgres, or one cluster under two names: one of them changes an ensemble at a time.
+//! The Kubernetes Lease allows one operation per ensemble, even if two servers have separate databases or one cluster has two names.
 
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::Api;

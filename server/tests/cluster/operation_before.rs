@@ -1,4 +1,4 @@
-//! Before the first pod goes it is known that a new one can come: what would keep it away blocks the plan, and pauses an operation that runs.
+//! Preflight checks that a pod can be recreated before it is removed. A failed check blocks the plan, or pauses a running operation.
 
 use k8s_openapi::api::core::v1::{PersistentVolume, Pod, Secret};
 use kube::{
@@ -25,7 +25,7 @@ async fn plan(services: &Services, ensemble: &TestEnsemble) -> Plan {
     services.plan(&admin(), &ensemble.name(), &Intent::RESTART).await.expect("a plan")
 }
 
-/// Waits until the plan is blocked by such a fact.
+/// Waits until the plan is blocked by a matching fact, and returns the plan.
 async fn blocked(services: &Services, ensemble: &TestEnsemble, by: impl Fn(&GuardFact) -> bool) -> Plan {
     until("the plan is blocked", 30, async || plan(services, ensemble).await.obstacle().is_some_and(&by)).await;
     plan(services, ensemble).await
@@ -35,7 +35,7 @@ async fn patch(ensemble: &TestEnsemble, spec: Value) {
     ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &Patch::Strategic(json!({"spec": spec}))).await.expect("a StatefulSet");
 }
 
-/// The template changes and the pod does not: with `OnDelete` nothing replaces it.
+/// Builds a patch for the ZooKeeper container in the template. It also sets `OnDelete`, so the running pod is not replaced.
 fn server(change: Value) -> Value {
     let mut container = json!({"name": "zookeeper"});
     container.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
@@ -52,7 +52,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
     let uids = ensemble.pod_uids().await;
     assert_ne!(planned(services, &ensemble.name(), &Intent::RESTART).await.verdict, PlanVerdict::Blocked);
 
-    // A Secret that the template names and nobody made.
+    // The template refers to a Secret that doesn't exist.
     let variable = |name: &str| json!({"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": name, "key": "password"}}});
     patch(&ensemble, server(json!({"env": [variable("creds")]}))).await;
     let missing = blocked(services, &ensemble, |fact| matches!(fact, GuardFact::ObjectsMissing { .. })).await;
@@ -67,7 +67,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
     };
     assert!(says(&plan_now, "env[PASSWORD]"), "what will be different is told: {:?}", plan_now.writes);
 
-    // Another image: a restart would be an upgrade that nobody planned.
+    // With a different image, a restart would be an unplanned upgrade.
     let (old, new) = ("docker.io/local/zookeeper:3.9.4", "docker.io/local/zookeeper:3.7.2");
     patch(&ensemble, server(json!({"image": new}))).await;
     let upgrade = blocked(services, &ensemble, |fact| matches!(fact, GuardFact::OtherTemplate { .. })).await;
@@ -78,7 +78,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
     patch(&ensemble, server(json!({"image": old}))).await;
     until("the old image is no upgrade", 30, async || plan(services, &ensemble).await.obstacle().is_none()).await;
 
-    // Its volume can be reached from a node only that is gone.
+    // The volume is bound to a node that no longer exists.
     let claim = ensemble.claims().get("data-zk-0").await.unwrap().spec.unwrap().volume_name.unwrap();
     let gone = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["gone"]}]});
     let affinity = json!({"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [gone]}}}});
@@ -102,7 +102,7 @@ async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
     let before = ensemble.pod_uids().await;
     let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
     let secrets: Api<Secret> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    // As soon as the first new server runs, which has read it, and long before the next member's turn.
+    // Delete the Secret as soon as the first new container has started with it, well before the next member's turn.
     let runs = async || {
         let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;
         let is_new = |pod: &Pod| pod.metadata.uid.as_ref().is_some_and(|uid| !before.contains(uid));

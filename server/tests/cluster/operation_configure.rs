@@ -1,5 +1,7 @@
-//! Changing the settings of an ensemble that this panel made: written once, read by every member at its restart, the leader last, while a client
-//! writes all the time. A bad value is named by its field at every door, and what is left for later restarts nothing.
+//! Changing the settings of an ensemble that Menagerie created.
+//!
+//! Settings are written once, then members restart to read them, leader last, while a client keeps writing. Pages and REST both name the
+//! field of an invalid value. A deferred change restarts nothing.
 
 use std::time::Duration;
 
@@ -33,7 +35,7 @@ fn wanted(settings: &[(SettingKey, &str)], later: bool) -> ConfigureForm {
     ConfigureForm { typed: settings.iter().map(typed).collect(), later: later.into(), review: "yes".into() }
 }
 
-/// The review of a form that is right, waited for until nothing blocks it.
+/// Reviews a valid form until nothing blocks its plan.
 async fn reviewed(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> Plan {
     for _ in 0..300 {
         let page = services.get_configure(&admin(), name, form.clone()).await.expect("the settings are read");
@@ -47,7 +49,7 @@ async fn reviewed(services: &Services, name: &EnsembleName, form: &ConfigureForm
     panic!("still blocked");
 }
 
-/// Reviews the form and confirms what was reviewed.
+/// Reviews the form and confirms its plan.
 pub async fn asked(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_configure(&admin(), name, form, "slow disks", Some(&plan.fingerprint)).await;
     confirmed(async || reviewed(services, name, form).await, confirm).await.expect("nothing speaks against it")
@@ -58,7 +60,7 @@ async fn zoo_cfg(ensemble: &TestEnsemble) -> String {
     maps.get("zk-start").await.expect("the ConfigMap").data.unwrap_or_default().remove("zoo.cfg").unwrap_or_default()
 }
 
-/// What each member itself says of a setting.
+/// Returns the value that each member reports for a setting.
 async fn say(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
     let mut said = Vec::new();
     for pod in ensemble.pods().list(&ListParams::default()).await.expect("the pods") {
@@ -145,7 +147,7 @@ async fn later_restarts_nothing_and_a_bad_value_is_named_by_its_field_at_every_d
     assert_eq!(zoo_cfg(&ensemble).await, format!("{}snapCount=5000\n", text.replace("maxClientCnxns=200\n", "")));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
 
-    // The page says so until somebody restarts it.
+    // A finding reports the pending settings until the next restart.
     let waits = || {
         let row = services.present.board.find(&name).expect("it is known");
         row.status.findings.iter().any(|finding| matches!(finding, Finding::SettingsWait { waiting: 1, .. }))

@@ -1,5 +1,7 @@
-//! The last copy of the data is never taken away: on real members whose data lies in the pod, half in the pod, on a volume that is being deleted, and on
-//! a volume that is wiped at every start.
+//! Operations never remove the last copy of the data.
+//!
+//! Covers real members whose data is in the pod, partly in the pod, on a volume that is being deleted, or on a volume that is wiped at
+//! every start.
 
 use std::time::Duration;
 
@@ -35,10 +37,10 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Written before anything is done, so that a loss shows.
+/// Number of znodes written up front, so that data loss is detectable.
 const ZNODES: u32 = 40;
 
-/// One member of the official image's kind, with these parts of its pod.
+/// Creates a single member laid out like the official image, with the given mounts, extra pod spec fields and claim templates.
 async fn alone(site: &TestEnsemble, name: &str, mounts: Value, pod: Value, templates: Value) -> EnsembleName {
     let labels = json!({"app": "zookeeper", "set": name});
     let service = json!({"metadata": {"name": name}, "spec": {"selector": labels, "ports": [{"name": "client", "port": 2181}]}});
@@ -78,7 +80,7 @@ async fn filled(site: &TestEnsemble, services: &Services, name: &EnsembleName) {
 
 async fn has_znodes(services: &Services, name: &EnsembleName) -> bool {
     let query = ZnodeQuery { path: format!("/order-{}", ZNODES - 1), ..ZnodeQuery::default() };
-    // A member that has just come back on a busy machine may leave one question unanswered.
+    // On a busy machine, a member that has just restarted may miss a request.
     for _ in 0..30 {
         match services.get_znode(&admin(), name, &query).await {
             Err(error) if matches!(error.kind, AppError::EnsembleSilent { .. }) => tokio::time::sleep(Duration::from_secs(1)).await,
@@ -88,7 +90,7 @@ async fn has_znodes(services: &Services, name: &EnsembleName) -> bool {
     false
 }
 
-/// What a plan says of the data.
+/// Returns the outcome and details of the plan's data-at-risk guard, if it has one.
 async fn copies(services: &Services, name: &EnsembleName, intent: &Intent) -> Option<(GuardOutcome, Copies)> {
     let plan = services.plan(&admin(), name, intent).await.expect("a plan");
     plan.guards.into_iter().find_map(|guard| match guard.fact {
@@ -143,7 +145,7 @@ async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_o
     assert!(has_znodes(services, &birch).await);
 }
 
-/// As with a container that cleans up before each start: the volume stays, and what was on it does not.
+/// An init container wipes the data before each start, so the volume survives but its contents don't.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_that_comes_back_with_less_than_before_is_a_failure_and_never_done() {
     let database = TestDatabase::new().await;

@@ -1,5 +1,5 @@
-//! An ensemble whose creation was given up, and that came up all the same, is protected like any other: members that lose their volumes never found an
-//! empty one.
+//! An ensemble that starts after its create operation timed out is protected like any other: members that lose their volumes never form an
+//! empty ensemble.
 
 use k8s_openapi::api::core::v1::{ConfigMap, Pod, ResourceQuota};
 use kube::{
@@ -22,7 +22,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// So many pods the namespace has room for.
+/// Limits the number of pods in the namespace, and waits until the quota applies.
 async fn room_for(ensemble: &TestEnsemble, pods: u16) {
     let quotas: Api<ResourceQuota> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     let quota =
@@ -35,7 +35,7 @@ async fn room_for(ensemble: &TestEnsemble, pods: u16) {
     until("the quota counts", 30, counts).await;
 }
 
-/// Its controller waits longer and longer between two tries; a change has it look at once.
+/// Annotates the StatefulSet, so that its controller retries now instead of backing off.
 async fn look_again(ensemble: &TestEnsemble) {
     let at = Clock.now().rfc3339();
     let note = json!({"metadata": {"annotations": {"example.org/looked": at}}});
@@ -71,7 +71,7 @@ async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_a
     let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     assert_eq!(maps.get("zk-start").await.unwrap().data.unwrap().get("formed").map(String::as_str), Some("yes"));
 
-    // All pods go, two of them with their volumes, and the one with the data has no room to come back.
+    // Delete all pods and two of the volumes. The quota keeps the member that has the data from returning.
     room_for(&ensemble, 2).await;
     for claim in ["data-zk-0", "data-zk-1"] {
         ensemble.claims().delete(claim, &DeleteParams::default()).await.unwrap();
@@ -80,7 +80,7 @@ async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_a
     for pod in ["zk-0", "zk-1", "zk-2"] {
         ensemble.pods().delete(pod, &DeleteParams::default()).await.unwrap();
     }
-    // Its controller makes the third before one whose claim is not gone yet.
+    // The controller creates the third pod ahead of one whose claim is still terminating.
     let at_once = DeleteParams::default().grace_period(0);
     let again = async || {
         let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;

@@ -1,5 +1,7 @@
-//! Changing the pod template of an ensemble that this panel made: written once, every member restarted for it, the leader last, while a client writes
-//! all the time. One that no node takes stops at the first member, and the way back heals that one and leaves the others alone.
+//! Changing the pod template of an ensemble that Menagerie created.
+//!
+//! The template is written once, then members restart, leader last, while a client keeps writing. An unschedulable template stops at the
+//! first member, and reverting it replaces only that member.
 
 use std::time::Duration;
 
@@ -31,7 +33,7 @@ pub fn wanted(fields: &[(PodKey, &str)]) -> PodForm {
     PodForm { typed: fields.iter().map(typed).collect(), review: "yes".into() }
 }
 
-/// The review of a form that is right, waited for until nothing blocks it.
+/// Reviews a valid form until nothing blocks its plan.
 pub async fn reviewed(services: &Services, name: &EnsembleName, form: &PodForm) -> Plan {
     let mut last = None;
     for _ in 0..300 {
@@ -47,7 +49,7 @@ pub async fn reviewed(services: &Services, name: &EnsembleName, form: &PodForm) 
     panic!("still blocked: {last:?}");
 }
 
-/// Reviews the form and confirms what was reviewed.
+/// Reviews the form and confirms its plan.
 pub async fn asked(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
     confirmed(async || reviewed(services, name, form).await, confirm).await.expect("nothing speaks against it")
@@ -62,7 +64,7 @@ pub async fn pods(ensemble: &TestEnsemble) -> Vec<Pod> {
     ensemble.pods().list(&ListParams::default()).await.expect("the pods").items
 }
 
-/// A pod as JSON, and its container of the server.
+/// Returns the pod and its ZooKeeper container as JSON.
 pub fn server(pod: &Pod) -> (Value, Value) {
     let pod = serde_json::to_value(pod).unwrap();
     let container =
@@ -124,7 +126,7 @@ async fn a_pod_template_is_written_once_and_every_pod_has_it_the_leader_last() {
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
     writer.assert_undisturbed();
 
-    // The same once more would change nothing.
+    // Repeating the change is a no-op.
     let again = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
     assert_eq!(again.obstacle(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
 }
@@ -140,7 +142,7 @@ async fn one_that_no_node_takes_stops_at_the_first_member_and_the_way_back_leave
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    // A node has the label when it is planned, and loses it before the first pod is replaced.
+    // The node has the label during planning, and loses it before the first pod is replaced.
     let key = format!("example.org/{}", ensemble.namespace);
     let form = wanted(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
     let nowhere = services.get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");

@@ -1,4 +1,4 @@
-//! Whom a restart may take away: by ZooKeeper's own counting, and beside others who take members away.
+//! Restarts preserve the quorum with weighted votes and during concurrent evictions.
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ use crate::support::{
     writer::Writer,
 };
 
-/// Voter 1 has five of seven votes, as in the samples of Altinity's ZooKeeper: heads say that any one may go.
+/// Voter 1 has five of seven votes, as in Altinity's ZooKeeper samples. An unweighted count would allow any one member to stop.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confirmed() {
     let database = TestDatabase::new().await;
@@ -32,7 +32,7 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     until("its weights are known", 60, async || status().weights.is_some()).await;
     assert_eq!((status().health, status().quorum.voters, status().survives(), status().decisive()), (Health::Serves, 3, Some(0), vec![1]));
 
-    // An operation that was planned by heads meets the weights before the pod goes.
+    // An operation that was planned with equal votes notices the weights before it removes the pod.
     let now = services.clock.now();
     let hosts = (1..=3).map(|myid| (myid, format!("zk-{}.zk-headless", myid - 1))).collect();
     services.present.told_config(&name, Committed { at: now, voters: hosts, observers: vec![], votes: Votes::equal(1..=3) }, now);
@@ -48,7 +48,7 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     services.wish(&admin(), &id, OperationWish::Abort).await.expect("it may end here");
     ended(services, &id, 30).await;
 
-    // Said as what it is, and confirmed, it is done.
+    // The restart succeeds once the plan warns of the quorum loss and the user confirms it.
     let plan = planned(services, &name, &Intent::RESTART).await;
     assert!(plan.guards.contains(&Guard::warns(fact)), "{:?}", plan.guards);
     assert!(!plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::WritesPause { .. })), "{:?}", plan.guards);
@@ -57,7 +57,8 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     serves(services, &name).await;
 }
 
-/// A drain gets through when all members are Ready, which is between two of them. Who was evicted serves on for a while, and must not count.
+/// A drain can evict only while all members are Ready, which is between two restarts. The evicted member keeps serving for a while, but
+/// must not count towards the quorum.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quorum() {
     let database = TestDatabase::new().await;
@@ -76,7 +77,7 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
         };
         operation.steps.iter().filter_map(restart).collect()
     };
-    // The first has been restarted, the second is the next, and the last is on the node that is drained.
+    // Evict the last member after the first has restarted, when the second is next in line.
     let order = restarts(&read(services, &id).await);
     let (first, drained) = (order[0].0.clone(), order[2].0.clone());
     let uid = async || ensemble.pods().get_opt(&first).await.unwrap().and_then(|pod| pod.metadata.uid);
@@ -90,7 +91,8 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     let at = restarts(&read(services, &id).await);
     println!("{drained} was evicted after {refused} refusals, at {at:?}");
 
-    // It waits for the drained member while that shows signs of coming back. On a busy machine a server may show none for long, and a pause is right then.
+    // The operation waits for the drained member while it shows progress. On a busy machine it may show none for a long time, and pausing
+    // is then correct.
     let rests =
         until_state(services, &id, 300, |operation| !operation.row.state.open() || operation.row.state == OperationState::Paused).await;
     if matches!(rests.trouble, Some(Trouble::GuardFailed { .. })) {
@@ -104,7 +106,7 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     succeeded(&operation);
 }
 
-/// At no moment do fewer than two of three pods run that are not about to end.
+/// Panics if fewer than two of the three pods are ever Ready and not terminating.
 async fn fewest_that_go_on(services: std::sync::Arc<Services>, pods: kube::Api<k8s_openapi::api::core::v1::Pod>) {
     while !services.stop.is_cancelled() {
         let pods = pods.list(&kube::api::ListParams::default()).await.expect("the pods").items;

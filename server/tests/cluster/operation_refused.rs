@@ -1,4 +1,4 @@
-//! What is refused, and what people can ask of an operation that is under way.
+//! Refused requests, and pausing, continuing and aborting a running operation.
 
 use kube::api::DeleteParams;
 use menagerie_model::{
@@ -109,7 +109,7 @@ async fn without_postgres_nothing_is_done_and_reads_go_on() {
     let back = async || services.open_operations.borrow().is_some() && services.store.ping().await.is_ok();
     until("Postgres is back", 30, back).await;
     let id = ask(services, &name, Intent::RESTART).await.unwrap();
-    // Away again in the middle: the engine stops within its lease, and goes on when there is a record again.
+    // A second outage, mid-operation: the engine stops before its lease expires, and resumes once it can record progress again.
     until_state(services, &id, 60, |operation| operation.row.done >= 1).await;
     wire.cut().await;
     tokio::time::sleep(std::time::Duration::from_secs(8)).await;

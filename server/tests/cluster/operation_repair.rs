@@ -1,5 +1,6 @@
-//! A change of an ensemble of our own making that comes to nothing at its first member: the others go on, nothing spreads what failed, and one deed leads
-//! back to what they serve by.
+//! Repairing an ensemble that Menagerie created, after a change failed at its first member.
+//!
+//! The other members keep serving, no operation spreads the failed change, and a single repair restores the last known good configuration.
 
 use kube::api::ListParams;
 use menagerie_core::config::Config;
@@ -32,7 +33,7 @@ async fn obstacle(services: &Services, name: &EnsembleName, intent: &Intent) -> 
     services.plan(&admin(), name, intent).await.expect("a plan").obstacle().cloned()
 }
 
-/// Asks for the way out that the failed operation's page offers, and compares the pods of before and after.
+/// Runs the repair that the failed operation's page offers, and asserts that it replaces only the failed member's pod.
 async fn led_back(services: &Services, ensemble: &TestEnsemble, failed: &Operation, touched: usize) -> Operation {
     let name = ensemble.name();
     let way_out = async || services.get_operation(&admin(), &failed.row.id).await.unwrap().way_out;
@@ -92,7 +93,6 @@ async fn after_an_upgrade_that_came_to_nothing_nothing_is_stopped_and_the_image_
     assert_eq!(versions(services, &name), ["3.9.4"; 3], "and an image that is there still comes to all");
 }
 
-/// Steps do not wait for long here.
 fn impatient(url: &str, ensemble: &TestEnsemble) -> Config {
     let mut config = config(url, vec![ensemble.cluster()]);
     config.operation.step_timeout_s = 45;
@@ -115,7 +115,7 @@ async fn settings_by_which_the_first_member_does_not_come_up_go_back_to_their_va
     let typed = vec![TypedSetting { key: SettingKey::InitLimit, value: "5".into() }];
     let form = ConfigureForm { typed, later: String::new(), review: "yes".into() };
     let id = services.request_configure(&admin(), &name, &form, "a test wants it", None).await.expect("nothing speaks against it");
-    // What such settings do to a member with much data: it is cut off from the others, so that it cannot take theirs in.
+    // Simulate the effect of a low `initLimit` on a large data set: isolate the member, so that it cannot sync.
     let mut cut = Vec::new();
     let mut tried = None;
     let begun = async || {

@@ -1,4 +1,5 @@
-//! A member that is lost for good: what is left of it goes, and the others fill its successor, whoever runs the ensemble.
+//! Replacing a permanently lost member, whichever owner manages the ensemble: its pod and volumes are deleted, and the replacement syncs
+//! from the other members.
 
 use menagerie_model::{
     EnsembleName, MyId, Quorum,
@@ -24,7 +25,7 @@ use crate::{
     },
 };
 
-/// Writes nonsense over all that a member has on its volume, and ends its server: it cannot load its database any more.
+/// Overwrites a member's snapshots and transaction logs, then kills its server, which can no longer load its database.
 fn broken(ensemble: &TestEnsemble, pod: &str) {
     let script = "shopt -s nullglob; for file in /data{,log}/version-2/*; do echo nonsense >$file; done; kill -9 -1; kill 1";
     let output = node::exec(&ensemble.namespace, pod, script);
@@ -40,7 +41,7 @@ async fn lost(services: &Services, name: &EnsembleName, myid: MyId) {
     until("the member is known to be lost", 120, async || !blocked().await).await;
 }
 
-/// Replaces the member, and sees that only that one is another one, and that it has the data.
+/// Replaces the member, and asserts that it has the data and that no other pod changed.
 async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, claims: &str, quorum: Quorum) {
     let name = ensemble.name();
     let place = usize::from(myid) - 1;

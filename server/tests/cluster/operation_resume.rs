@@ -1,4 +1,4 @@
-//! An operation outlives its engine: the panel is killed with SIGKILL in the middle of a restart, and another one goes on where it stood.
+//! An operation outlives its engine: one replica gets SIGKILL during a restart, and another resumes the operation.
 
 use menagerie_model::{
     Operation, OperationId,
@@ -20,7 +20,7 @@ async fn read(store: &Store, id: &OperationId) -> Operation {
     store.find_operation(id).await.unwrap().unwrap()
 }
 
-/// Members whose step is done, and whether one is under way.
+/// Returns the number of finished member restarts, and whether one is running.
 fn restarts(operation: &Operation) -> (usize, bool) {
     let is_restart = |step: &Step| matches!(step, Step::RestartMember { .. });
     let of = |state: StepState| operation.steps.iter().filter(|r| is_restart(&r.step) && r.state == state).count();
@@ -33,7 +33,7 @@ async fn a_restart_goes_on_after_the_panel_was_killed_in_the_middle_of_it() {
     let cluster = test_cluster();
     let ensemble = TestEnsemble::plain(&cluster, 3).await;
     let before = ensemble.pod_uids().await;
-    // The panel that is asked stops in an orderly way, and gives the operation back.
+    // The replica that accepts the request shuts down gracefully and releases the operation.
     let asked = TestPanel::start(config(&database.url(), vec![cluster.clone()])).await;
     serves(&asked.panel.services, &ensemble.name()).await;
     let before = if before.len() == 3 { before } else { ensemble.pod_uids().await };
@@ -57,7 +57,7 @@ async fn a_restart_goes_on_after_the_panel_was_killed_in_the_middle_of_it() {
     println!("{}\nlongest stall of writes {:?}", story(&operation), writer.longest_stall());
 }
 
-/// The pod that each step saw come up is the one that runs now: none was deleted a second time.
+/// Asserts that the pod which each step saw start is still running, so none was deleted twice.
 fn each_pod_was_replaced_once(operation: &Operation, now: &[String]) {
     let mut seen = 0;
     for check in operation.steps.iter().flat_map(|record| &record.checks).filter(|check| check.condition == Condition::NewPodReady) {

@@ -1,4 +1,4 @@
-//! An API server that stops answering in the middle of a restart: the operation waits, and goes on when it is back.
+//! An API server outage during a restart: the operation waits, then resumes.
 
 use std::time::Duration;
 

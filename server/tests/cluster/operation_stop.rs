@@ -1,5 +1,7 @@
-//! Stopping an ensemble and starting it again: its pods go, its volumes do not, and the same voters come back with the same data. Where there is
-//! no order that keeps the data, it is blocked and said.
+//! Stopping and starting an ensemble.
+//!
+//! A stop deletes the pods but keeps the volumes, so the same voters return with the same data. If no shutdown order preserves the data,
+//! the plan is blocked and says why.
 
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
@@ -27,7 +29,7 @@ fn health(services: &Services, name: &EnsembleName) -> Option<Health> {
     services.present.board.find(name).map(|row| row.status.health)
 }
 
-/// What may be done now, as its page says.
+/// Returns the actions that the ensemble's page currently offers.
 async fn offered(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
     let page = services.get_ensemble(&admin(), name).await.expect("the ensemble");
     page.abilities.into_iter().filter(|ability| ability.is_offered()).map(|ability| ability.action).collect()
@@ -164,7 +166,7 @@ async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_pan
     );
     assert_eq!(health(services, &name), Some(Health::Serves));
 
-    // As somebody does with kubectl: nobody notes how many there were.
+    // Scale to zero as kubectl would, without recording the previous size.
     let nobody = Patch::Merge(json!({"spec": {"replicas": 0}}));
     ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &nobody).await.expect("the number");
     until("it is called stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;

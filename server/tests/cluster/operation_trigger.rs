@@ -1,5 +1,7 @@
-//! Restarts that whoever runs an ensemble carries out: told once, whatever becomes of the panel; watched by the pods and the members; and taken
-//! back where nobody acts on them.
+//! Restarts that the ensemble's owner carries out.
+//!
+//! Menagerie triggers them exactly once, even if a replica dies, and tracks them through the pods and members. It withdraws a trigger that
+//! no operator acts on.
 
 use std::time::Instant;
 
@@ -38,7 +40,7 @@ async fn read(store: &Store, id: &OperationId) -> Operation {
     store.find_operation(id).await.unwrap().unwrap()
 }
 
-/// How many templates its pods have had: each restart of this kind makes one more.
+/// Counts the pod template revisions. Each restart by the owner adds one.
 async fn revisions(ensemble: &TestEnsemble) -> usize {
     let revisions: Api<ControllerRevision> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     revisions.list(&ListParams::default()).await.expect("the revisions").items.len()
@@ -48,7 +50,7 @@ fn begun(operation: &Operation) -> bool {
     operation.steps.iter().flat_map(|record| &record.checks).any(|check| check.condition == Condition::RestartBegun && check.met)
 }
 
-/// One panel tells whoever runs it and is killed as soon as that has begun; another one watches it to its end.
+/// Lets one replica trigger the restart, kills it once the restart has begun, and lets a second replica finish the operation.
 async fn told_by_one_panel_and_watched_by_another(database: &TestDatabase, ensemble: &TestEnsemble, id: &OperationId) {
     let (before, had) = (ensemble.pod_uids().await, revisions(ensemble).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
@@ -149,12 +151,12 @@ async fn an_action_of_opensaola_that_nobody_acts_on_is_known_within_a_minute_and
     assert_eq!(revisions(&ensemble).await, had + 1);
 }
 
-/// The page offers what there is as a plain form, and a script does the same by the same word.
+/// The page offers the restart methods in a plain form, and the CLI accepts the same values.
 #[tokio::test(flavor = "multi_thread")]
 async fn the_page_the_command_and_rest_ask_by_whom() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in().await;
-    // Blocked until the lone member has told where its data lies.
+    // The plan is blocked until the single member has reported its data directories.
     planned(&panel.panel.services, &ensemble.name(), &BY_OWNER).await;
     let address = format!("{}/ensembles/test/{}/zk/restart", panel.url, ensemble.namespace);
     let page = async |address: &str| panel.client.get(address).header("accept-language", "en").send().await.unwrap().text().await.unwrap();

@@ -1,5 +1,5 @@
-//! Changing ZooKeeper's version in an ensemble of our own making: the image is written once, members are restarted one by one, the leader last,
-//! while a client writes all the time.
+//! Upgrading ZooKeeper in an ensemble that Menagerie created. The image is written once, then members restart one by one, leader last,
+//! while a client keeps writing.
 
 use menagerie_core::config::Config;
 use menagerie_model::{
@@ -20,7 +20,7 @@ use crate::support::{
     writer::Writer,
 };
 
-/// A release whose image no node has and no registry gives.
+/// A version whose image is on no node and in no registry.
 pub const NOWHERE: &str = "3.9.99";
 
 pub fn to(version: &str) -> Intent {
@@ -35,7 +35,7 @@ pub fn panel_config(url: &str, ensemble: &TestEnsemble) -> Config {
     config
 }
 
-/// An ensemble of three on the older version.
+/// Creates a three-member ensemble on 3.8.6 and waits until it is healthy.
 pub async fn aged(services: &Services, name: &EnsembleName) {
     let form = CreateForm {
         cluster: name.cluster.clone(),

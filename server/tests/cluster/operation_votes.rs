@@ -1,4 +1,4 @@
-//! Changes of size whose answers come late or never, of members that somebody stopped beside the panel, and of one that is lost for good.
+//! Scaling with late or lost reconfig responses, after manual scaling, and with a permanently lost member.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ use crate::support::{
     writer::Writer,
 };
 
-/// Whether votes are being given or taken.
+/// Returns whether a step that adds or removes voters is running.
 fn votes(operation: &Operation) -> bool {
     operation.steps.iter().any(|record| record.state == StepState::Running && record.step.votes().is_some())
 }
@@ -42,7 +42,7 @@ async fn votes_whose_answers_are_lost_are_looked_up_and_the_operation_ends_with_
     for to in [1, 3] {
         let id = ask(services, &name, Intent::Scale { to }).await.expect("nothing speaks against it");
         until("the votes change", 120, async || votes(&read(services, &id).await)).await;
-        // Three times in a row answers do not come for so long that a session gives up.
+        // Drop responses three times in a row, each time long enough for a session to time out.
         for _ in 0..3 {
             let faults: Vec<Unanswered> = pod_ips(&ensemble).await.iter().map(|ip| Unanswered::by(ip, 2181)).collect();
             tokio::time::sleep(Duration::from_secs(4)).await;
@@ -73,10 +73,10 @@ async fn an_ensemble_that_somebody_scaled_beside_the_panel_is_put_right_in_both_
         let pods = async || ensemble.pod_uids().await.len() == usize::from(replicas);
         until("the pods are as many", 60, pods).await;
     };
-    // Back to five: the two come back to their votes and their data.
+    // Back to five: the two members return with their votes and data.
     beside(3).await;
     scaled(services, &name, 5).await;
-    // On to three: their votes and volumes go.
+    // Down to three: their votes and volumes are removed.
     beside(3).await;
     scaled(services, &name, 3).await;
     let claims = ensemble.claims().list(&ListParams::default()).await.unwrap().items;
@@ -92,7 +92,7 @@ async fn a_member_that_is_lost_is_scaled_away_and_its_vote_goes_in_the_same_comm
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&create(services, &name, 3).await);
     serves(services, &name).await;
-    // Its pod is never made again: its volume hangs on a finalizer of nobody.
+    // The pod is never recreated, because its claim is stuck on a finalizer that no controller handles.
     let finalizer = json!({"metadata": {"finalizers": ["example.org/nobody", "kubernetes.io/pvc-protection"]}});
     ensemble.claims().patch("data-zk-2", &PatchParams::default(), &Patch::Merge(finalizer)).await.expect("the claim");
     ensemble.claims().delete("data-zk-2", &Default::default()).await.expect("it is marked");

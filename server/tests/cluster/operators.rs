@@ -1,5 +1,7 @@
-//! MiddlewareOperators through the panel's doors, with the stand-in for OpenSaola's operator, which installs the real pravega operator: made, refused where
-//! others would lose by it, upgraded with their own fields, removed.
+//! Creating, upgrading and removing MiddlewareOperators through pages and REST.
+//!
+//! The fake OpenSaola operator installs the real pravega operator. Changes that would break dependents are refused, and upgrades preserve
+//! custom fields.
 
 use std::time::Instant;
 
@@ -47,7 +49,7 @@ async fn change(panel: &TestPanel, place: &Place, name: &str, deed: OperatorDeed
     panel.panel.services.change_operator(&admin(), asked, confirmed).await.unwrap()
 }
 
-/// Actions of the audit with how they ended, the oldest first.
+/// Returns the action, result and refusal of each operator audit event, oldest first.
 async fn audited(services: &Services) -> Vec<(String, AuditResult, Option<String>)> {
     let mut events = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     events.reverse();
@@ -207,7 +209,7 @@ async fn second_operator_of_a_namespace_is_listed_as_waiting_for_the_first() {
     elsewhere.end().await;
 }
 
-/// Tests that must not run beside any other.
+/// Tests that must not run concurrently with any other.
 mod exclusive {
     use super::*;
 
@@ -255,7 +257,7 @@ mod exclusive {
         );
         assert_eq!(place.watched_by(&name).await.as_deref(), Some(place.namespace.as_str()), "the pods are told so");
 
-        // As if the panel had ended between the two writes.
+        // Simulate a crash between the upgrade's two writes.
         let own = json!({"spec": {"template": {"spec": {"containers": [{"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": place.namespace}]}]}}}});
         let cut = json!({"metadata": {"annotations": {"menagerie.dev/kept-deployment": own.to_string()}}, "spec": {"deployment": null}});
         let api = objects("MiddlewareOperator", &place.namespace).await;

@@ -1,4 +1,4 @@
-//! Packages of OpenSaola through the panel's doors, with the stand-in for its operator: published after a check, changed, healed; each change recorded.
+//! Checking, publishing, changing and healing OpenSaola packages through pages and REST, with the fake operator. Every change is audited.
 
 use std::time::{Duration, Instant};
 
@@ -21,7 +21,7 @@ use crate::support::{
     people::{Program, program, told},
 };
 
-/// For so long the platform is given to look at a Secret that changed; it does within half a second.
+/// Time allowed for the platform to reconcile a changed Secret. It takes under half a second.
 const LOOKED_AT: Duration = Duration::from_secs(2);
 
 fn rows(services: &Services) -> Vec<PackageRow> {
@@ -32,7 +32,7 @@ fn state(services: &Services, package: &str) -> Option<PackageState> {
     rows(services).into_iter().find(|row| row.name == package).map(|row| row.state)
 }
 
-/// The package that serves now, once the panel has read it.
+/// Waits until Menagerie sees an enabled package, and returns its name.
 async fn serving(services: &Services) -> String {
     let enabled = || rows(services).into_iter().find(|row| row.state == PackageState::Enabled);
     until("a package is enabled (end2end/stand-in/saola.sh up, operator)", 30, async || enabled().is_some()).await;
@@ -51,7 +51,7 @@ async fn upload(panel: &TestPanel, fields: &[(&str, &[u8])]) -> Response {
     request.header("content-type", kind).body(body).send().await.unwrap()
 }
 
-/// A hidden field of a page.
+/// Returns the value of a hidden form field.
 fn hidden(page: &str, name: &str) -> String {
     let field = page.split(&format!("name=\"{name}\"")).nth(1).and_then(|rest| rest.split('>').next()).expect("the field");
     field.split("value=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or_default().to_owned()
@@ -62,7 +62,7 @@ async fn publish(program: &Program, query: &str, archive: Vec<u8>) -> (u16, Valu
     told(request.header("content-type", "application/octet-stream").body(archive).send().await.unwrap()).await
 }
 
-/// Actions of the audit with how they ended, the newest first.
+/// Returns the action, result and refusal of each package audit event, newest first.
 async fn audited(services: &Services) -> Vec<(String, AuditResult, Option<String>)> {
     let events = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     let of_packages = events.into_iter().filter(|event| event.action.key().ends_with("_package"));
@@ -203,7 +203,7 @@ async fn a_package_that_could_not_be_installed_takes_no_other_away_later() {
     tokio::time::sleep(LOOKED_AT).await;
     assert_eq!((serving(services).await, state(services, &bad)), (good.clone(), Some(PackageState::Failed)), "it is not tried again");
 
-    // Somebody else asks for the bad one, and then for the good one, as the platform's own command does.
+    // Request the bad package and then the good one outside Menagerie, as the platform's CLI does.
     annotate(&bad, "middleware.cn/install").await;
     until("it took the good one away", 20, async || state(services, &good) == Some(PackageState::Disabled)).await;
     annotate(&good, "middleware.cn/install").await;
@@ -263,7 +263,7 @@ async fn operators_and_actions_of_the_platform_are_shown_in_its_own_words_and_st
     let found = |listed: &Value| listed["items"].as_array().unwrap().iter().find(|item| item["name"] == action.as_str()).cloned();
     assert_eq!(found(&listed).unwrap()["collected"], false, "{listed}");
 
-    // It stays when the platform has collected it, also for a panel that never saw it.
+    // The action stays listed after the platform garbage-collects it, even on a replica that never saw it.
     until("it is kept", 20, async || services.store.kept_actions("test", 200).await.unwrap().iter().any(|kept| kept.name == action)).await;
     collect(&action).await;
     until("it is known to be collected", 20, async || has_ended().is_some_and(|row| row.is_collected)).await;

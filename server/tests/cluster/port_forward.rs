@@ -1,4 +1,4 @@
-//! Members that are reached through a port-forward of the API server.
+//! Reaching members through the API server's port-forward.
 
 use std::{fs, sync::Arc, time::Duration};
 
@@ -67,7 +67,7 @@ async fn an_import_a_measurement_and_a_restore_fail_with_their_session_and_end_w
     });
     assert_eq!(status, 503, "{said}");
     mended().await;
-    // On a busy machine its time runs out, and the answer says so.
+    // On a busy machine the scan times out, and the response is marked as partial.
     let (status, measured) = admin.get(&usage).await;
     assert_eq!((status, &measured["partial"]), (200, &json!(measured["total"]["znodes"] != CHILDREN + 1)), "{measured}");
 

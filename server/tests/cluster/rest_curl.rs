@@ -1,4 +1,4 @@
-//! The same change as a curl: what a plan page shows is run as it stands there, and does what the page's button does.
+//! The curl command on a plan page runs verbatim, and does the same as the page's button.
 
 use std::process::Command;
 
@@ -13,10 +13,10 @@ use crate::support::{
 
 const COMMAND: &str = "curl -X POST";
 
-/// The command that a page shows, with its reason.
+/// Returns the curl command that a page shows, including its reason.
 async fn shown(panel: &TestPanel, page: &str) -> String {
     let mut html = String::new();
-    // That the ensemble is free again is known some moments after an operation's end.
+    // The ensemble appears locked for a moment after an operation ends.
     panel
         .until(&format!("{page} shows a command"), async || {
             html = panel.get(page).await.text().await.unwrap();
@@ -30,7 +30,7 @@ async fn shown(panel: &TestPanel, page: &str) -> String {
     plain(text.unwrap().0).replace("&amp;", "&")
 }
 
-/// Runs it in a shell, as a person would who has set the two variables.
+/// Runs the command in a shell with `MENAGERIE_SERVER` and `MENAGERIE_TOKEN` set, as a user would.
 async fn run(ci: &Program, panel: &TestPanel, command: &str) -> Value {
     let mut shell = Command::new("bash");
     shell.args(["-c", &format!("{command} --silent --show-error")]);
@@ -79,7 +79,7 @@ async fn the_command_of_a_plan_page_creates_scales_and_restarts_and_rest_pauses_
 
     serves(&panel.panel.services, &nowhere.name()).await;
     let scale = run(&ci, &panel, &shown(&panel, &format!("{page}/scale?to=3")).await).await;
-    // An engine may have taken it up before the answer was made.
+    // An engine may have started the operation before the response was built.
     assert!(scale["action"] == "scale" && (scale["state"] == "queued" || scale["state"] == "running"), "{scale}");
     let id = scale["id"].as_str().unwrap();
     assert_eq!(ci.post(&format!("/operations/{id}/abort"), &json!({})).await.0, 202);

@@ -11,7 +11,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// What creates an ensemble in a namespace of the test node.
+/// Returns a request body that creates an ensemble in `namespace`.
 fn wanted(namespace: &str) -> Value {
     json!({ "cluster": "test", "namespace": namespace, "name": "zk", "members": 1, "version": "3.9.4", "cpu": "20m", "memory": "256Mi",
         "heapMb": 96, "storage": "100Mi", "reason": "a retried create" })
@@ -21,7 +21,7 @@ async fn create(ci: &Program, namespace: &str, key: &str) -> (u16, Value) {
     told(ci.ask("POST", "/ensembles").header("idempotency-key", key).json(&wanted(namespace)).send().await.unwrap()).await
 }
 
-/// Waits until a create is not refused any more because the panel does not know the namespace yet.
+/// Waits until Menagerie knows the namespace, so that it can plan a create.
 async fn ready(panel: &TestPanel, ci: &Program, namespace: &str) {
     let planned = async || {
         let (status, plan) = ci.post("/ensembles?dryRun=true", &wanted(namespace)).await;
@@ -44,7 +44,8 @@ async fn a_retried_create_makes_one_ensemble_also_at_once_and_after_the_panel_st
     let id = at_once[0].1["id"].clone();
     assert!(id.is_string() && at_once.iter().all(|(status, told)| (*status, &told["id"]) == (202, &id)), "{at_once:?}");
 
-    // As a panel leaves it that is killed between beginning the operation and keeping its answer; found soon, and an hour later.
+    // Simulate a replica that was killed after starting the operation but before storing the response. Retry immediately, and an hour
+    // later.
     for (taken, after) in [("taken_at", "at once"), ("taken_at - interval '1 hour'", "an hour later")] {
         let lost =
             format!("update idempotency_key set taken_at = {taken}, status = null, content_type = null, location = null, body = null");

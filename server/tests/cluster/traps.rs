@@ -1,5 +1,5 @@
-//! What operators do that nobody would expect, and what somebody does beside them: each is named by the panel, and nothing is written over it. The
-//! table of all of them: `docs/operators.md`.
+//! Surprising operator behaviour, and manual changes that bypass an operator. Menagerie reports each case and overwrites nothing.
+//! `docs/operators.md` lists them all.
 
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ async fn patch(api: &Api<DynamicObject>, change: Value) {
     api.patch("zk", &PatchParams::default(), &Patch::Merge(change)).await.expect("the object is changed");
 }
 
-/// The trouble among the findings of an ensemble that is of that kind.
+/// Returns the first operator problem among the ensemble's findings that matches `predicate`.
 fn named(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) -> bool) -> Option<OwnerTrouble> {
     let status = services.present.board.find(name)?.status;
     status.findings.iter().find_map(|finding| match finding {
@@ -87,7 +87,7 @@ async fn what_somebody_does_below_a_middleware_is_named_and_nothing_is_written_o
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 12}}})).await;
     until("nothing differs", 30, async || named(services, &name, edited).is_none()).await;
 
-    // The platform makes it anew at once, and all members end with it.
+    // The platform recreates a deleted ZookeeperCluster immediately, but all members stop with the old one.
     let uid = clusters.get("zk").await.unwrap().metadata.uid;
     clusters.delete("zk", &DeleteParams::default()).await.expect("the cluster is deleted");
     until("it is made anew", 30, async || clusters.get("zk").await.is_ok_and(|made| made.metadata.uid != uid)).await;
@@ -96,12 +96,12 @@ async fn what_somebody_does_below_a_middleware_is_named_and_nothing_is_written_o
     assert!(is_in_the_way(services, &name, record).await);
 }
 
-/// A StatefulSet that somebody's controller made, or nobody's.
+/// Builds a StatefulSet with the given owner references, which may be empty.
 fn stateful_set(name: &str, owner: Value) -> StatefulSet {
     let labels = json!({"app": name, "app.kubernetes.io/name": "zookeeper"});
     let container = json!({"name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.4", "command": ["zkServer.sh"]});
     serde_json::from_value(json!({
-        // Kubernetes collects it at once, and has to wait for this.
+        // The finalizer keeps Kubernetes from garbage-collecting it immediately.
         "metadata": {"name": name, "finalizers": ["example.com/kept"], "ownerReferences": owner},
         "spec": {
             "replicas": 0, "serviceName": name, "selector": {"matchLabels": labels},

@@ -1,5 +1,6 @@
-//! Ensembles as people run them and this panel does not make them: members in several objects, ids that begin at 0, ports that speak only TLS. Each file
-//! of `tests/wild/` says in its first lines what is right; those that show most of it run here.
+//! Real-world layouts that Menagerie doesn't create: members spread over several workloads, IDs that start at 0, TLS-only ports.
+//!
+//! Each file in `tests/wild/` states the expected result in its first lines. The most revealing ones run here.
 
 use std::{fs, path::Path, time::Duration};
 
@@ -17,7 +18,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// File, name of the ensemble, ids of its voters and of its observers.
+/// File, ensemble name, voter IDs and observer IDs.
 const SERVE: [(&str, &str, &[MyId], &[MyId]); 5] = [
     ("one-statefulset-a-member", "fjord-1", &[1, 2, 3], &[]),
     ("myid-from-zero", "juniper", &[0, 1, 2], &[]),
@@ -26,10 +27,10 @@ const SERVE: [(&str, &str, &[MyId], &[MyId]); 5] = [
     ("tls-only", "violet", &[1, 2, 3], &[]),
 ];
 
-/// So many servers at once start slowly.
+/// Generous, because many servers start slowly when they start together.
 const PATIENCE: Duration = Duration::from_secs(240);
 
-/// The objects of a file in a namespace of their own, with the image that the node has.
+/// Applies a sample file in a new namespace, using the node's local image.
 async fn sample(file: &str) -> Site {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/wild/{file}.yaml"))).unwrap();
     let objects = text.split("\n---\n").map(|object| {
@@ -73,7 +74,7 @@ fn ids(status: &EnsembleStatus, votes: bool) -> Vec<MyId> {
 #[tokio::test(flavor = "multi_thread")]
 async fn ensembles_as_people_run_them_are_shown_once_and_judged_by_their_members_word() {
     let (panel, database) = signed_in().await;
-    // One after the other: so many servers at once would keep other tests' members from serving.
+    // One at a time: this many servers at once would starve the members of other tests.
     for (file, name, voters, observers) in SERVE {
         let site = sample(file).await;
         let serves = |status: &EnsembleStatus| {
@@ -84,7 +85,7 @@ async fn ensembles_as_people_run_them_are_shown_once_and_judged_by_their_members
         let names = panel.panel.services.present.names().into_iter().filter(|shown| shown.namespace == site.namespace);
         assert_eq!(names.map(|shown| shown.name).collect::<Vec<_>>(), [name], "one ensemble is shown once");
         if name == "fjord-1" {
-            // Whoever opens a part finds the whole.
+            // The URL of any one workload shows the whole ensemble.
             let part = panel.get(&format!("/ensembles/test/{}/fjord-3", site.namespace)).await;
             let page = part.text().await.unwrap();
             assert!(page.contains("fjord-1-0") && page.contains("fjord-3-0"));
@@ -94,7 +95,8 @@ async fn ensembles_as_people_run_them_are_shown_once_and_judged_by_their_members
     }
 }
 
-/// A panel that starts while none of its members can: they say nothing, and their objects do not know of each other.
+/// Asserts that a replica which starts while all members are down still shows one ensemble, although no member responds and the workloads
+/// don't refer to each other.
 async fn is_one_in_an_outage(site: &Site, database: &TestDatabase) {
     site.config_maps().delete("fjord", &DeleteParams::default()).await.unwrap();
     site.pods().delete_collection(&DeleteParams::default(), &ListParams::default()).await.unwrap();
@@ -122,9 +124,9 @@ async fn a_member_whose_others_were_scaled_away_says_what_brings_them_back() {
     site.remove().await;
 }
 
-/// The findings that members' own logs bring, once there are any.
+/// Waits for the faults diagnosed from the members' logs, and returns each with its members.
 async fn faulty(panel: &TestPanel, name: &EnsembleName) -> Vec<(Vec<MyId>, ServerFault)> {
-    // Exit code 14 alone says only that; the log then says why.
+    // Exit code 14 only says that the server cannot listen. The log then gives the reason.
     let is_explained =
         |finding: &Finding| matches!(finding, Finding::Faulty { fault, .. } if !matches!(fault, ServerFault::CannotListen { .. }));
     let is_vague = |finding: &Finding| matches!(finding, Finding::Faulty { .. }) && !is_explained(finding);

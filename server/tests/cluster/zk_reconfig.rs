@@ -1,4 +1,4 @@
-//! Changing who votes on a real ensemble.
+//! Adding and removing voters on a real ensemble.
 
 use menagerie_core::observed::{Answer, Mode};
 use menagerie_kubernetes::PUBLIC_DEFAULT;
@@ -27,7 +27,7 @@ async fn a_vote_is_taken_and_given_back_against_the_version_that_was_read() {
     let before = user.config().await.unwrap();
     assert_eq!(before.voters(), [1, 2, 3]);
 
-    // The leader would hand over and break the session on its way.
+    // Remove a follower: removing the leader causes a handover, which breaks the session.
     let follows = |answer: &Answer| matches!(answer, Answer::Serving { mode: Mode::Follower, .. });
     let follower = members.answers().await.iter().position(follows).unwrap() as u8 + 1;
     let without = user.remove_voters(&[follower], before.version).await.unwrap();
@@ -47,7 +47,7 @@ async fn a_vote_is_taken_and_given_back_against_the_version_that_was_read() {
     members.end().await;
 }
 
-/// The configuration, by a session of its own: while a leader hands over nobody takes one.
+/// Reads the configuration in a new session. Retries, because no member accepts sessions during a leader handover.
 async fn config(members: &Members) -> EnsembleConfig {
     for _ in 0..100 {
         if let Ok(user) = SuperUser::sign_in(&members.addresses, &SecretString::from("secret")).await
@@ -60,7 +60,7 @@ async fn config(members: &Members) -> EnsembleConfig {
     panic!("nobody tells the configuration");
 }
 
-/// The one who leads, and the others.
+/// Waits for a single leader, and returns its ID and those of the other members.
 async fn led(members: &Members) -> (u8, Vec<u8>) {
     let leads = |answer: &Answer| matches!(answer, Answer::Serving { mode: Mode::Leader, .. });
     until("one leads", 30, async || members.answers().await.iter().filter(|answer| leads(answer)).count() == 1).await;
@@ -81,7 +81,7 @@ async fn several_join_and_leave_in_one_commit_also_with_the_leader_among_them() 
         let three = user.add_voters(&lines, one.version).await.unwrap();
         assert_eq!(three.voters(), [1, 2, 3], "{version}: from one to three");
 
-        // The leader hands over to the one that stays, and the session breaks on the way: a lost answer, and no refusal.
+        // The leader hands over to the remaining member, which breaks the session. That is a lost response, not a refusal.
         let (stays, leaving) = (others[0], [leader, others[1]]);
         let answer = user.remove_voters(&leaving, three.version).await;
         assert!(answer.as_ref().err().is_none_or(|error| !error.is_answer() && error.passes()), "{version}: {answer:?}");

@@ -1,4 +1,5 @@
-//! People, roles and tokens through the doors: what may not be seen is neither listed nor counted, a change acts at once, secrets are shown once.
+//! Users, roles and tokens over HTTP: hidden ensembles are neither listed nor counted, access changes apply immediately, and secrets are
+//! shown once.
 
 use futures::StreamExt;
 use menagerie_model::{

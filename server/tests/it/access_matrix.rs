@@ -1,28 +1,36 @@
-//! Every address × every role × inside and outside of its scope. The addresses are the router's own; one that is not decided here fails.
+//! The access matrix: every route × every role × inside and outside the role's scope.
+//!
+//! The routes are compared with the router's, so a route that is missing here fails a test.
 
 mod objects;
 mod walk;
 
 use menagerie_model::access::Verb;
 
-/// What an address needs.
+/// The permission that a route requires.
 #[derive(Clone, Copy, Debug)]
 enum Needs {
-    /// To be signed in; what it shows is cut to the scope.
+    /// Any signed-in user. The response is filtered by scope.
     Nothing,
-    /// The verb on the ensemble that the address names.
+    /// The verb on the ensemble in the URL.
     On(Verb),
-    /// The verb anywhere.
+    /// The verb on any scope.
     Somewhere(Verb),
-    /// The verb on the whole cluster, which no role on a namespace gives.
+    /// The verb on the whole cluster. A role on a namespace is not enough.
     OnCluster(Verb),
-    /// A role on everything, which no role on a part is.
+    /// A role on everything. A narrower scope is not enough.
     Whole,
 }
 use Needs::{Nothing, On, OnCluster, Somewhere, Whole};
 
-/// Every address, as the router writes it, with what it needs; `{e}` stands for cluster/namespace/name, `{n}` for the same as a call has it, `{o}`
-/// for an operation on that ensemble, `{admin}` for the account of an administrator of everything.
+/// Method, URL and requirement of every route.
+///
+/// Placeholders:
+/// - `{e}`: cluster/namespace/name
+/// - `{n}`: the same, as arguments of a server function
+/// - `{ns}`: the namespace
+/// - `{o}`: an operation on that ensemble
+/// - `{admin}`: the account of a global administrator
 const DECIDED: &[(&str, &str, Needs)] = &[
     ("GET", "/", Nothing),
     ("GET", "/ensembles/{e}", On(Verb::View)),
@@ -191,7 +199,7 @@ const DECIDED: &[(&str, &str, Needs)] = &[
     ("POST", "/access/tokens/nothing/revoke", Nothing),
 ];
 
-/// Every operation of the REST document by its id, with what it needs and what is sent.
+/// ID, requirement and request body of every operation in the OpenAPI document.
 const REST: &[(&str, Needs, &str)] = &[
     ("getMe", Nothing, ""),
     ("changePassword", Whole, r#"{"old":"x","new":"correct horse battery"}"#),

@@ -1,4 +1,4 @@
-//! A real number goes over its limit, and receivers of every kind and temper are told.
+//! Alert delivery to working and misbehaving receivers when a real metric exceeds its threshold.
 
 use std::sync::atomic::Ordering;
 

@@ -1,4 +1,4 @@
-//! Files of backups in a folder, and in a real bucket.
+//! Storing backup files in a folder and in a real bucket.
 
 use std::{
     collections::BTreeMap,
@@ -22,7 +22,7 @@ use crate::support::bucket::TestBucket;
 #[tokio::test(flavor = "multi_thread")]
 async fn a_file_is_there_whole_or_not_at_all() {
     let (bucket, folder) = (TestBucket::start().await, tempfile::tempdir().unwrap());
-    // More than two parts of an upload.
+    // Large enough for a multipart upload of more than two parts.
     let pieces: Vec<Bytes> = (0..11).map(|n| vec![n; 1 << 20].into()).collect();
     for config in [&bucket.config, &BackupConfig { folder: Some(folder.path().into()), ..BackupConfig::default() }] {
         let archive = archive::of(config).unwrap().unwrap();

@@ -1,4 +1,4 @@
-//! Backups of znodes: made by themselves, once for all replicas, and good for a restore.
+//! Znode backups: they run automatically, once across all replicas, and can be restored.
 
 mod gaps;
 mod ownership;
@@ -43,7 +43,7 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
     }
     owner.create("/app/alive", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
 
-    // A second replica that has the volume.
+    // Start a second replica that has the backup volume.
     let mut with_volume = config(&database.url(), vec![ensemble.cluster()]);
     with_volume.backup = BackupConfig { folder: Some(folder.path().into()), ..BackupConfig::default() };
     let replica = TestPanel::start(with_volume).await;
@@ -70,7 +70,7 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
     let stranger = connector().connect(&ensemble.client_address().await).await.unwrap();
     assert!(stranger.get_data("/app/secret").await.is_err(), "its ACL came back, too");
 
-    // The server's own snapshot: of an open root, and of a closed one only with a credential that is meant for who asks.
+    // ZooKeeper's own snapshot works if the root is open. A restricted root needs a credential that the caller may use.
     let snapshot = async || admin.ask("GET", &format!("{address}/snapshot")).send().await.unwrap();
     let taken = snapshot().await;
     assert!(taken.headers()["content-disposition"].to_str().unwrap().contains("\"snapshot.1000000"), "{taken:?}");
@@ -164,7 +164,8 @@ async fn a_backup_in_a_bucket_is_restored_only_into_an_empty_ensemble_and_compar
     assert!(code == 1 && said.contains("could not change znode /app"), "{code} {said}");
     target.set_acl("/", &Acls::anyone_all(), None).await.unwrap();
     target.create("/app", b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
-    // As if it had failed after its first write, and a client had changed that znode since. The repeat keeps and reports the change.
+    // Simulate a restore that failed after its first write, and a client that has since changed that znode. The retry keeps and reports the
+    // change.
     sqlx::query("update restore set written = 1").execute(&database.pool).await.unwrap();
     assert_eq!(restore(&into).await.0, 1);
     let page = panel.get(&backups).await.text().await.unwrap();

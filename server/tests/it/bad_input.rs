@@ -1,5 +1,4 @@
-//! What people mistype and what others send, through the doors: a clear refusal that names the field, with everything typed still there, and
-//! never a server error.
+//! Invalid input over HTTP gets a clear error that names the field and preserves the form's values. It never causes a server error.
 
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::plan::Intent;
@@ -14,7 +13,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Field, what is typed, and whether other fields are wrong with it.
+/// Pairs of a field name and an invalid value.
 const MISTYPED: [(&str, &str); 18] = [
     ("cluster", "nowhere"),
     ("namespace", "Shop"),
@@ -55,7 +54,7 @@ fn fields(address: &str) -> Vec<(String, String)> {
     url.query_pairs().map(|(key, value)| (key.into_owned(), value.into_owned())).collect()
 }
 
-/// The element with that id, up to its end.
+/// Returns the opening tag of the element whose ID is `field`.
 fn input<'a>(html: &'a str, field: &str) -> &'a str {
     let at = html.find(&format!(" id=\"{field}\"")).unwrap_or_else(|| panic!("no field {field}"));
     let from = html[..at].rfind('<').unwrap_or(at);

@@ -1,4 +1,4 @@
-//! The panel below a path that it shares a host with, as the real program: whether the proxy hands that path on or takes it away.
+//! Runs the real binary under a base path on a shared host, with a proxy that either forwards or strips the prefix.
 
 use reqwest::{Client, redirect::Policy};
 

@@ -1,4 +1,4 @@
-//! `build.rs` embeds only a page that erases components exactly when the server does. Hydration fails otherwise.
+//! `build.rs` embeds the frontend only if its `erase_components` setting matches the server's. Hydration fails otherwise.
 
 use std::{
     fs::{self, Permissions},
@@ -13,13 +13,13 @@ use crate::support::environment::repository;
 
 const MARKER: &str = "erases_components";
 
-/// Takes the place of the two nested runs of Cargo, which take many minutes: the first compiles the page, the second writes its JavaScript.
+/// A fake Cargo for the two nested runs, which take many minutes. The first compiles the frontend and the second writes its JavaScript.
 const CARGO: &str = r#"#!/bin/sh
 if [ "$1" = build ]; then echo "$RUSTFLAGS" >"$OUT_DIR/flags"; exit; fi
 mkdir -p "$OUT_DIR/page"
 sed 's/--cfg erase_components/erases_components/' "$OUT_DIR/flags" >"$OUT_DIR/page/menagerie.js"
 "#;
-/// A compiler that has a standard library for every target.
+/// A fake compiler that reports a standard library for every target.
 const RUSTC: &str = "#!/bin/sh\necho /\n";
 
 struct BuildScript(TempDir);

@@ -1,4 +1,4 @@
-//! The objects of a new ensemble, as far as they can be checked without running them.
+//! Checks on the Kubernetes objects of a new ensemble that don't need running pods.
 
 use k8s_openapi::api::core::v1::Namespace;
 use kube::{
@@ -13,7 +13,7 @@ use crate::support::{
     kube::{Site, spec},
 };
 
-/// The bundle holds compiled Java, because members have no compiler: it is what its source makes.
+/// The bundle contains compiled Java because members have no compiler.
 #[test]
 fn the_compiled_probes_are_what_their_source_makes() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("kubernetes/src/bundle");
@@ -34,7 +34,7 @@ async fn a_bundle_names_no_user_where_the_cluster_chooses_them() {
     let name = site.name("zk-any");
     let names_user = || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
     site.until("the namespace is known", async || names_user().then_some(())).await;
-    // As OpenShift marks each namespace.
+    // OpenShift puts this annotation on every namespace.
     let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
     let namespaces: Api<Namespace> = Api::all(site.client.clone());
     namespaces.patch(&site.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();

@@ -1,4 +1,4 @@
-//! The Helm chart's objects, as an API server judges them.
+//! Validates the Helm chart's objects against an API server.
 
 use serde_json::json;
 

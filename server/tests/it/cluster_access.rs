@@ -1,4 +1,5 @@
-//! Clusters to which there is no way, each with its reason, which heal when that is gone: files that are missing or outdated, programs that sign in.
+//! An inaccessible cluster reports the cause and recovers once it is fixed. Covers missing or outdated kubeconfigs and exec credential
+//! plugins.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::Path, time::Duration};
 
@@ -44,7 +45,7 @@ async fn a_kubeconfig_that_comes_late_or_with_a_token_that_has_ended_is_taken_on
     watching.abort();
 }
 
-/// One that must be waited for is waited for by nobody else: the test has a single thread.
+/// The test runs on a single thread, so it notices if a slow plugin blocks other tasks.
 #[tokio::test]
 async fn a_program_that_signs_in_may_be_missing_fail_or_take_long_and_holds_up_nobody() {
     let folder = tempfile::tempdir().unwrap();
@@ -73,7 +74,7 @@ async fn a_program_that_signs_in_may_be_missing_fail_or_take_long_and_holds_up_n
     watching.abort();
 }
 
-/// Another file each time: one that runs cannot be written.
+/// Replaces the script by renaming a new file over it, because a running executable can't be written to.
 fn write(program: &Path, script: &str) {
     let new = program.with_extension("new");
     fs::write(&new, format!("#!/bin/sh\n{script}\n")).unwrap();

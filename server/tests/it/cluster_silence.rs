@@ -1,4 +1,5 @@
-//! An API server that is cut off, hangs or forbids: the cluster says since when it is silent, keeps what it knew, and heals by itself.
+//! Tests with an API server that is disconnected, hangs or denies access. The cluster reports when it became unreachable, keeps its cache
+//! and recovers automatically.
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
@@ -14,7 +15,7 @@ use crate::support::{
     member_wire::{Mode, Wire},
 };
 
-/// An ensemble of no members: enough to be found.
+/// An ensemble with no members, which is enough for discovery.
 const OPTED_IN: &str = include_str!("../fixtures/opted_in.yaml");
 
 async fn over_a_wire() -> (Wire, Arc<Cluster>, JoinHandle<()>, NamedTempFile) {

@@ -1,4 +1,4 @@
-//! What the API server answers to writes that are late, meant for another object, or not ours to make.
+//! Writes to the API server that are stale, meant for another object, or aimed at an object that Menagerie doesn't own.
 
 mod sizes;
 
@@ -24,7 +24,7 @@ async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
     let site = Site::among_others(Route::Auto).await;
     let cluster = &site.cluster;
     site.write(include_str!("../fixtures/opted_in.yaml")).await;
-    // Its controller may still be writing the new object's status, which makes what was read a moment ago late.
+    // Retry, because the controller may still be updating the new object's status, which makes the resource version stale.
     site.until("a write that is not late", async || {
         let seen = cluster.replicas_of(&site.namespace, "zk-opted").await.unwrap().unwrap();
         cluster.set_replicas(&site.namespace, "zk-opted", 1, &seen.resource_version, true).await.ok()
@@ -66,7 +66,7 @@ async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
 async fn eviction_spares_a_pod_with_another_uid() {
     let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { budget: true, ..Shape::default() }).await;
     let (cluster, _watch) = watched(panel_kubeconfig(), Route::Auto, Some(&ensemble.namespace)).await;
-    // No budget holds a pending pod back, so only the precondition can.
+    // A PodDisruptionBudget doesn't protect a pending pod, so only the UID precondition can block the eviction.
     let pod =
         json!({"metadata": {"name": "waiting"}, "spec": {"nodeSelector": {"no": "node"}, "containers": [{"name": "a", "image": "a"}]}});
     let uid = ensemble.pods().create(&PostParams::default(), &serde_json::from_value(pod).unwrap()).await.unwrap().metadata.uid.unwrap();

@@ -1,4 +1,4 @@
-//! The command as scripts use it: what it prints, and the code it ends with.
+//! The CLI's output and exit codes, which scripts depend on.
 
 use menagerie_model::plan::Intent;
 use serde_json::Value;
@@ -53,7 +53,7 @@ async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_somet
 async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in_to(ensemble.cluster()).await;
-    // A lone member is not restarted before it has told where its data lies.
+    // A single member can't be restarted until it has reported its data directory.
     planned(&panel.panel.services, &ensemble.name(), &Intent::RESTART).await;
     let name = ensemble.name().to_string();
     let shell = Shell::new(&panel.url, &program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await.secret);

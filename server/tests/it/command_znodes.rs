@@ -1,4 +1,4 @@
-//! Znodes by the command: changed with the version that was read, and taken along through a folder.
+//! The CLI's znode commands: versioned writes, and export and import through a directory.
 
 use std::fs;
 
@@ -45,7 +45,7 @@ async fn a_tree_goes_into_a_folder_is_edited_there_and_comes_back_somewhere_else
     let again = done(&["znodes", "import", &name, to, "--under", &root, "--reason", "CHG-2"]).await;
     assert!(again.contains("unchanged 1") && again.contains(&child), "{again}");
 
-    // Lines through a pipe do the same, without a file.
+    // Export and import also work through a pipe, without a file.
     let piped = format!("'{}' znodes import {name} - --under {root}-piped --reason CHG-3", env!("CARGO_BIN_EXE_menagerie"));
     assert_eq!(shell.piped(&["znodes", "export", &name, &root], &piped).await.0, 0);
     let (code, refused) = shell.says(&["znodes", "delete", &name, &root, "--all", "9", "--reason", "CHG-4"]).await;

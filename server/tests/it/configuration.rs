@@ -1,4 +1,4 @@
-//! The command itself, with a configuration that cannot be used: it ends at once, with the key and where it came from.
+//! With an invalid configuration, the binary exits immediately and reports the key and its source.
 
 use std::process::Command;
 

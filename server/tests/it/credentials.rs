@@ -1,4 +1,4 @@
-//! Ensembles whose ACLs ask who a client is: read and changed with a credential, by those whom it is for and by nobody else.
+//! Credentials for ensembles whose ACLs require authentication. Only the users that a credential is meant for can read and write with it.
 
 use menagerie_model::{
     access::{Binding, Role, Scope},
@@ -35,7 +35,7 @@ async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
     let written = json!({"path": path, "version": 0, "text": "another", "reason": "CHG-8"});
     assert_eq!(editor.post(&format!("{ensemble}/znode/write"), &written).await.0, 200);
 
-    // The same name once more is a new password, and a wrong one opens nothing.
+    // Adding the same name again replaces the password, and a wrong password grants no access.
     let second = add(&admin, credential("wrong")).await;
     assert_eq!(read(&editor, &ensemble, &path).await, closed);
     let mut listed = admin.get("/credentials").await.1;

@@ -1,4 +1,5 @@
-//! Ensembles that speak TLS to their clients: read with certificates, by the only port or by the one beside it, and refused with the reason.
+//! Ensembles that use TLS for clients, on their only port or next to a plaintext one. Reads use certificates, and failures report the
+//! reason.
 
 use serde_json::{Value, json};
 use zookeeper_client::{Acl, Acls, AuthId, CreateMode, Permission};

@@ -1,5 +1,5 @@
-//! Every address as nobody and as the administrator: strangers see the sign-in page or a 401 and nothing else; nothing a person can send is
-//! answered with a server error.
+//! Requests every endpoint anonymously and as the administrator. Anonymous users get only the sign-in page or a 401, and no request causes
+//! a server error.
 
 use leptos::server_fn::axum::server_fn_paths;
 use reqwest::Method;
@@ -10,7 +10,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Addresses beside the pages that only people who are signed in may use, with something in place of each parameter.
+/// Endpoints other than pages that require sign-in, with a placeholder for each parameter.
 const PROGRAMS: [(&str, &str); 58] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
@@ -72,7 +72,7 @@ const PROGRAMS: [(&str, &str); 58] = [
     ("POST", "/access/tokens/nothing/revoke"),
 ];
 
-/// Addresses that everybody may use.
+/// Paths that don't require sign-in.
 const OPEN: [&str; 10] = [
     "/login",
     "/login/company",
@@ -86,7 +86,7 @@ const OPEN: [&str; 10] = [
     "/status",
 ];
 
-/// Calls of pages, as the framework has registered them.
+/// Returns the method and path of each server function registered with Leptos.
 fn calls() -> Vec<(String, String)> {
     server_fn_paths().map(|(path, method)| (method.to_string(), path.to_owned())).collect()
 }
@@ -100,7 +100,7 @@ fn filled(path: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// Pages as the router knows them, with something in place of each parameter.
+/// Returns the router's page paths, with a placeholder for each parameter.
 fn pages() -> Vec<String> {
     addresses().iter().map(|route| filled(route.path())).collect()
 }

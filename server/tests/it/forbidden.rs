@@ -1,4 +1,4 @@
-//! What Kubernetes does not allow the panel is named before anything is done, and the rest works.
+//! Missing Kubernetes permissions are reported before anything is changed, and everything else keeps working.
 
 use menagerie_core::config::Route;
 use menagerie_model::{
@@ -21,7 +21,7 @@ use crate::support::{
     process::{OlderApiServer, over_port_6444},
 };
 
-/// What stands in a plan's way, if it is what the panel may not do.
+/// Returns the missing Kubernetes permissions that block the plan, if any.
 fn lacks(plan: &Plan) -> Vec<String> {
     match plan.obstacle() {
         Some(GuardFact::PanelMayNot { missing, .. }) => missing.iter().map(Permission::to_string).collect(),
@@ -43,7 +43,7 @@ async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
     let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
-    // Before that, a plan tries its first write, and is refused.
+    // Until the permissions are loaded, planning tries the first write, which is denied.
     until("it knows what it may do", 120, async || {
         let abilities = services.get_ensemble(&admin(), &name).await.unwrap().abilities;
         abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::PanelMayNot { .. })))
@@ -98,7 +98,7 @@ async fn a_kind_that_may_not_be_read_is_named_on_the_pages_and_the_rest_works() 
     }
     let beside = "missing permissions: watch poddisruptionbudgets.policy, watch nodes and watch events";
     assert!(page(&panel, "/operations", "en").await.contains(beside), "it stands beside the cluster on every page");
-    // Whose nodes nobody may read is warned of, and refused nothing.
+    // If nodes can't be read, the plan warns instead of rejecting the selector.
     let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&ensemble.name(), 1) };
     let plan = panel.panel.services.plan_creation(&admin(), &form).await.unwrap();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::NodesNotSeen)), "{:?}", plan.guards);
@@ -125,7 +125,7 @@ async fn roles_that_are_bound_in_one_namespace_count_in_that_one() {
     site.remove().await;
 }
 
-/// Kubernetes 1.33 and older, where the first list of a watch is not streamed.
+/// Covers Kubernetes 1.33 and older, where a watch's initial list is not streamed.
 #[tokio::test]
 async fn an_api_server_that_cannot_stream_lists_is_read_all_the_same() {
     let site = Site::new(Route::Auto).await;

@@ -1,4 +1,4 @@
-//! Roles from groups last only while the provider vouches for the person.
+//! Group roles last only while the identity provider keeps confirming the user.
 
 use menagerie_core::config::Config;
 use menagerie_model::access::{GroupRuleForm, TokenForm};
@@ -17,7 +17,7 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     let database = TestDatabase::new().await;
-    // Nobody has a session to renew, so the provider is never asked.
+    // There is no session to renew, so the provider is never contacted.
     let oidc = json!({ "issuer": format!("http://{}", free()), "client_id": "menagerie", "client_secret": SECRET });
     let oidc = Some(serde_json::from_value(oidc).unwrap());
     let panel = TestPanel::start(Config { oidc, ..config(&database.url(), vec![empty_namespace()]) }).await;

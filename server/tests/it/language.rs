@@ -1,4 +1,4 @@
-//! Every page in the language that its reader wishes or chose, whole.
+//! Every page is fully translated into the language that the browser requests or the user selected.
 
 use std::{fs, path::Path};
 
@@ -11,7 +11,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Sentences of the English catalogue that say more than a name, without placeholders.
+/// Returns the multi-word strings of the English catalogue that have no placeholders.
 fn english() -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/i18n/src/en");
     let sources = fs::read_dir(folder).unwrap().map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap());
@@ -24,7 +24,7 @@ fn english() -> Vec<String> {
 
 async fn page(panel: &TestPanel, path: &str, wish: &str, cookie: &str) -> String {
     let request = panel.client.get(format!("{}{path}", panel.url)).header("accept-language", wish);
-    // The client's own cookie jar keeps the session; a header would replace it.
+    // Add the cookie to the jar, because a `Cookie` header would replace the session cookie.
     if !cookie.is_empty() {
         let url = panel.url.parse().unwrap();
         panel.jar.add_cookie_str(cookie, &url);
@@ -49,7 +49,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
         let path = format!("{}{}", path.join("/"), if route.path().ends_with("/scale") { "?to=5" } else { "" });
         let text = page(&panel, &path, "zh-CN,zh;q=0.9,en;q=0.8", "").await;
         assert!(text.contains("<html lang=\"zh-Hans\""), "{path}");
-        // What the page carries for the browser besides its markup are the model's own words.
+        // Skip scripts: the hydration data contains untranslated model values.
         let shown = text.split("<script").map(|part| part.split_once("</script>").map_or(part, |(_, rest)| rest)).collect::<String>();
         left.extend(english.find_overlapping_iter(&shown).map(|found| format!("{path}: {}", &shown[found.range()])));
     }

@@ -1,4 +1,4 @@
-//! The panel asks Kubernetes for what `deploy/kubernetes/` gives, and for nothing else. All tests run under exactly those roles.
+//! The roles in `deploy/kubernetes/` grant exactly the permissions that Menagerie uses. All tests run with those roles.
 
 use std::collections::BTreeSet;
 

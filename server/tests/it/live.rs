@@ -1,4 +1,4 @@
-//! What the panel knows of real ensembles, how soon, and what it reads in them. No Postgres is behind these panels: reads need none.
+//! The live state of real ensembles, how quickly it updates, and znode reads. These servers run without Postgres, which reads don't need.
 
 use std::time::Duration;
 
@@ -28,7 +28,7 @@ fn pod_that(status: &EnsembleStatus, state: MemberState) -> String {
 async fn a_killed_pod_shows_and_heals_by_itself() {
     let members = Members::start("kill", 3, "3.9.4").await;
     let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
-    // A member may count for a moment a connection that was just closed; were the probes counted, it would never be none.
+    // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
     let whole_and_unused = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
     let (whole, _) = reader.until(&name, "all serve and nobody is a client", |s| s.health == Health::Serves && whole_and_unused(s)).await;
     assert_eq!((whole.quorum.voters, whole.version.as_deref(), whole.lag), (3, Some("3.9.4"), Some(0)));

@@ -1,4 +1,4 @@
-//! `menagerie local` as a person types it: nothing is there but a kubeconfig and the programs of a Postgres.
+//! Runs `menagerie local` as a user would, with only a kubeconfig and the Postgres binaries.
 
 use std::{
     fs,
@@ -12,7 +12,10 @@ use reqwest::{Client, StatusCode};
 
 use crate::support::{environment::program_path, kube, process::unprivileged};
 
-/// Postgres does not run as root, whom tests often are; its own user has no way to the program and the kubeconfig, so all of it is in the home.
+/// Builds a `menagerie local` command that runs as an unprivileged user.
+///
+/// Tests often run as root, which Postgres refuses. The unprivileged user can't read the binary or the kubeconfig, so both are copied to
+/// `home`.
 fn at_home(home: &Path) -> Command {
     let program = home.join("menagerie");
     if !program.exists() {
@@ -29,9 +32,9 @@ fn at_home(home: &Path) -> Command {
     command
 }
 
-/// One that runs, and the address that signs in.
+/// Starts the server and returns its process and sign-in URL.
 fn started(home: &Path) -> (Child, String) {
-    // What nobody reads would stop it once the pipe is full.
+    // Discard stderr, because an unread pipe would block the process once it is full.
     let mut child = at_home(home).stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
     let door = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));

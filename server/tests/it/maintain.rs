@@ -1,4 +1,4 @@
-//! What an owner does on a terminal beside the panel: the real program, with nothing but the environment.
+//! The admin subcommands of the real binary, configured only through environment variables.
 
 use std::process::Command;
 
@@ -8,7 +8,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// The exit code, and what was printed where that belongs.
+/// Runs the binary and returns its exit code and output: stderr for code 2, otherwise stdout.
 fn run(url: &str, arguments: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
     let ended = command.args(arguments).env("MENAGERIE_DATABASE_URL", url).output().unwrap();

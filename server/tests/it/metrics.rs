@@ -1,4 +1,4 @@
-//! What Prometheus reads of a panel that runs, and that it stands nowhere else.
+//! A running server's Prometheus metrics, which are exposed only on the metrics listener.
 
 use std::net::SocketAddr;
 
@@ -12,7 +12,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// The address for Prometheus of a panel in this process.
+/// Starts a metrics listener for an in-process server and returns its address.
 async fn metrics_of(panel: &TestPanel) -> SocketAddr {
     let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
     let address = listener.local_addr().unwrap();

@@ -1,4 +1,4 @@
-//! What no node of the cluster could take is refused where it is typed, through every door and with the reason, before anything is made.
+//! The form and the REST API reject an unschedulable ensemble before anything is created, and report the field and the reason.
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! What people note and take along: accepted findings, saved views, the audit as a file, and why somebody may not.
+//! Accepted findings, saved views, audit export, and explanations of denied access.
 
 use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! What receivers are sent, and what their answers mean.
+//! The payloads sent to alert receivers, and how their responses are interpreted.
 
 use std::sync::{Arc, Mutex};
 
@@ -18,7 +18,8 @@ async fn send(to: &ReceiverConfig) -> Option<DeliveryFault> {
     Message { to, alerts: &[], address: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }.send().await.fault
 }
 
-/// Sends a test message to a server that answers 200 with this body. Returns the fault, the query and the body that arrived.
+/// Sends a test message to a server that responds with status 200 and `response`. Returns the delivery error, and the query string and body
+/// that the server received.
 async fn post(kind: ReceiverKind, answer: &'static str) -> (Option<DeliveryFault>, String, Value) {
     drop(rustls::crypto::ring::default_provider().install_default());
     let heard = Arc::new(Mutex::new(None));

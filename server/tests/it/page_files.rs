@@ -1,9 +1,11 @@
-//! The page's files as the program itself has them, without any folder beside it.
+//! Static assets, which are embedded in the binary and need no directory on disk.
 
 use reqwest::{StatusCode, header};
 
-use crate::support::panel::{TestPanel, config};
-use crate::support::postgres::TestDatabase;
+use crate::support::{
+    panel::{TestPanel, config},
+    postgres::TestDatabase,
+};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pages_are_styled_by_the_program_alone_and_kept_by_browsers() {
@@ -25,7 +27,7 @@ async fn pages_are_styled_by_the_program_alone_and_kept_by_browsers() {
     assert_eq!(font.bytes().await.unwrap(), std::fs::read("../style/assets/fonts/geist.woff2").unwrap());
     assert_eq!(panel.get("/mark.svg").await.headers()[header::CONTENT_TYPE], "image/svg+xml");
     assert_eq!(panel.get("/pkg/other.css").await.status(), StatusCode::NOT_FOUND);
-    // A development build has no scripts inside, and asks for none then.
+    // A development build embeds no scripts, so the page references none.
     let page = panel.get("/login").await.text().await.unwrap();
     assert!(page.contains("/pkg/menagerie.css") && !page.contains("/pkg/menagerie.js"), "{page}");
 }

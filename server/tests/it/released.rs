@@ -1,4 +1,4 @@
-//! What people stored with an earlier release opens whole (`end2end/released`).
+//! Data stored by an earlier release (`end2end/released`) is still fully readable.
 
 mod backup;
 mod beside;
@@ -18,7 +18,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Loads a dump of `end2end/released` into an empty database.
+/// Loads a dump from `end2end/released` into an empty database.
 fn restore_dump(database: &TestDatabase, file: &str) {
     let mut unpacked =
         Command::new("gunzip").arg("-c").arg(repository("end2end/released").join(file)).stdout(Stdio::piped()).spawn().unwrap();
@@ -46,7 +46,7 @@ fn differences(old: &Value, new: &Value, ignored: &[&str]) -> Vec<String> {
     }
 }
 
-/// Everything that is not swept after a while.
+/// The tables whose rows don't expire.
 const KEPT: [&str; 8] =
     ["account", "role_binding", "api_token", "operation", "audit_event", "ensemble_history", "platform_action", "access_revision"];
 
@@ -77,7 +77,7 @@ async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_
     let ask = async |address: &str| -> Value {
         panel.client.get(format!("{}/api/v1/{address}", panel.url)).bearer_auth(token.trim()).send().await.unwrap().json().await.unwrap()
     };
-    // The token, its program and what the history says of both are new.
+    // The token, its service account and their audit events are new.
     let new = [("account", 1), ("role_binding", 1), ("api_token", 1), ("audit_event", 4)];
     for ((table, before), (_, after)) in before.iter().zip(&after) {
         let new = new.iter().find(|(grown, _)| grown == table).map_or(0, |(_, rows)| *rows);

@@ -1,4 +1,4 @@
-//! The REST interface, as programs use it: lists in pieces, plans and operations, retries that act once, refusals that name what is wrong.
+//! The REST API as clients use it: pagination, plans and operations, idempotent retries, and errors that name the invalid field.
 
 use futures::StreamExt;
 use menagerie_model::plan::Intent;
@@ -66,7 +66,7 @@ async fn a_list_read_in_pieces_is_the_whole_list_and_a_foreign_cursor_is_refused
     assert!(all > 5, "{all}");
     known(&panel).await;
     let second = TestEnsemble::plain(&test_cluster(), 1).await;
-    // Other tests add and remove ensembles meanwhile, so this reader sees only two that stay.
+    // Other tests add and remove ensembles concurrently, so limit this user to two stable ones.
     let mei = somebody(&panel, "mei", "viewer", &format!("test/{}", Members::shared().await.namespace)).await;
     panel.panel.services.bind_role(&actor::admin("admin"), &mei.id, "viewer", &format!("test/{}", second.namespace)).await.unwrap();
     let list = async |query: &str| told(mei.get(&format!("/api/v1/ensembles{query}")).await).await;
@@ -95,7 +95,7 @@ async fn a_restart_is_planned_confirmed_and_followed_to_its_end() {
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     panel.sign_in().await;
     let name = ensemble.name();
-    // A lone member is not restarted before it has told where its data lies.
+    // A single member can't be restarted until it has reported its data directory.
     planned(&panel.panel.services, &name, &Intent::RESTART).await;
     let address = format!("/ensembles/{}/{}/{}", name.cluster, name.namespace, name.name);
     let ci = program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await;

@@ -1,4 +1,4 @@
-//! People and tokens over REST: everything that the access pages do, and every token that is not what it should be.
+//! Users and tokens over REST: everything that the access pages can do, and the rejection of invalid tokens.
 
 use futures::StreamExt;
 use menagerie_model::{
@@ -116,7 +116,7 @@ async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
         services.revoke_token(&actor::admin("admin"), &token.id).await.unwrap();
     }
     assert_eq!(viewer.get("/me").await.1["kind"], "token_refused");
-    // A token opens programs' addresses only.
+    // Tokens work only for the API, not for pages.
     let page = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     assert_eq!(page.get(&panel.url).bearer_auth(&admin.secret).send().await.unwrap().status(), 303);
 }
@@ -161,7 +161,7 @@ async fn a_token_asks_for_no_more_than_its_owner_has() {
         let refused = ask(role, wide).await;
         assert!(refused.contains("problem=invalid") && refused.contains("scope"), "{role} on {wide}: {refused}");
     }
-    // Given while the roles reached so far, a token shrinks with them.
+    // A token issued when the account had broader roles is limited to the account's current roles.
     let form = TokenForm { name: "wide".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: mei.id.0.clone() };
     let (_, fresh) = panel.panel.services.create_token(&actor::admin("admin"), &form).await.unwrap();
     let wide = Program::with(&panel.url, &fresh.secret);

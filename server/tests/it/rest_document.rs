@@ -1,4 +1,5 @@
-//! The document: as committed, walked as a stranger and as an administrator, and never answered otherwise than it promises.
+//! The OpenAPI document matches its snapshot, and every operation returns only documented statuses, both anonymously and for an
+//! administrator.
 
 use menagerie_api::document;
 use menagerie_model::error::AppError;
@@ -10,7 +11,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// An operation of the document, with `nothing` in place of each part of its path.
+/// An OpenAPI operation, with `nothing` in place of each path parameter.
 pub struct Operation {
     pub method: String,
     pub path: String,
@@ -18,7 +19,7 @@ pub struct Operation {
     promised: Vec<String>,
 }
 
-/// All of them.
+/// Lists all operations in the document.
 pub fn operations() -> Vec<Operation> {
     let document = serde_json::to_value(document()).unwrap();
     let mut found = Vec::new();
@@ -48,7 +49,7 @@ fn the_document_is_the_committed_one() {
     insta::assert_json_snapshot!("openapi", document());
 }
 
-/// The answer that an operation refers to.
+/// Follows a response's `$ref`, if it has one.
 fn referred<'a>(document: &'a Value, answer: &'a Value) -> &'a Value {
     match answer["$ref"].as_str() {
         Some(name) => &document["components"]["responses"][name.rsplit('/').next().unwrap()],
@@ -94,7 +95,7 @@ fn every_kind_of_problem_that_a_program_can_meet_is_shown_by_an_example() {
             shown.push(kind);
         }
     }
-    // What only forms, browsers or a wrong method meet.
+    // These occur only with forms, in browsers or with a wrong HTTP method.
     let elsewhere = ["sign_in_refused", "sign_in_slowed", "sign_in_insecure", "no_page", "unreachable", "no_method"];
     let missing: Vec<_> = AppError::KINDS.iter().filter(|kind| !shown.contains(kind) && !elsewhere.contains(kind)).collect();
     assert!(missing.is_empty(), "{missing:?}");
@@ -105,14 +106,14 @@ fn every_schema_has_an_example_that_fits_it() {
     let document = serde_json::to_value(document()).unwrap();
     let schemas = document["components"]["schemas"].as_object().unwrap();
     assert!(schemas.len() > 25);
-    // A page's example is made of those of its items.
+    // A page's example is built from the examples of its items.
     for (name, schema) in schemas.iter().filter(|(name, _)| !name.starts_with("Page_")) {
         assert!(!schema["example"].is_null(), "{name} has no example");
         fits(&document, schema, &schema["example"], name);
     }
 }
 
-/// Whether a value is what a schema says, as far as this document goes: references, types, properties, lists, words.
+/// Asserts that a value matches a schema. Supports only what this document uses: references, types, properties, arrays and enums.
 fn fits(document: &Value, schema: &Value, value: &Value, place: &str) {
     if let Some(name) = schema["$ref"].as_str() {
         return fits(document, &document["components"]["schemas"][name.rsplit('/').next().unwrap()], value, place);

@@ -1,4 +1,4 @@
-//! Limits: a flood gets short, clear answers and costs no memory that it does not give back.
+//! Rate limits: a flood of requests gets short, clear responses and leaks no memory.
 
 use std::{net::SocketAddr, time::Instant};
 
@@ -20,7 +20,7 @@ use crate::support::{
     silent,
 };
 
-/// A program that nobody's sign-in counts for.
+/// Creates a client for a service account, so that no user's sign-in counts against its rate limit.
 async fn service(panel: &TestPanel) -> Program {
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
     let form = AccountForm { name: "ci".into(), kind: "service".into(), role: "viewer".into(), scope: "*".into() };
@@ -62,7 +62,7 @@ async fn strangers_are_counted_by_address_whatever_they_ask_for() {
     assert_eq!(panel.get("/healthz").await.status(), 200, "who looks whether the panel lives is not counted");
 }
 
-/// Sends that many requests over one connection, many at once, and counts the answers by status.
+/// Pipelines `count` requests over one connection and counts the responses by status.
 async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, usize)> {
     let (mut reader, mut writer) = TcpStream::connect(address).await.unwrap().into_split();
     let many = request.repeat(100);
@@ -85,7 +85,7 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
             *statuses.entry(status).or_default() += 1;
             (answers, from) = (answers + 1, from + at + 12);
         }
-        // What may be the beginning of the next answer is kept.
+        // Keep the bytes that may be the start of the next response.
         text.drain(..text.len().saturating_sub(head.len() + 3).max(from));
     }
     drop(sent.await);

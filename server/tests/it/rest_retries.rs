@@ -1,4 +1,4 @@
-//! Retries: a request under a key is carried out once, whoever hangs up, comes twice at once or finds another panel.
+//! A request with an idempotency key runs once, even if the client disconnects, sends it concurrently or reaches another replica.
 
 use futures::future::join_all;
 use serde_json::{Value, json};
@@ -60,7 +60,7 @@ async fn who_hangs_up_and_asks_again_gets_the_answer_of_the_first_time() {
         let (name, key) = (format!("worker-{number}"), format!("k-{number}"));
         let body = json!({ "name": name, "kind": "service" });
         let add = || admin.ask("POST", "/people").header("idempotency-key", &key).json(&body).send();
-        // Somewhere between the connection and the answer: each time a little later.
+        // Disconnect at some point between connecting and the response, a little later each time.
         let hung_up = tokio::time::timeout(std::time::Duration::from_millis(2 * number), add()).await;
         drop(hung_up);
         assert_eq!(add().await.unwrap().status(), 201, "{name}");

@@ -1,4 +1,5 @@
-//! Streams for programs: whole rows, nothing twice, nothing lost across a break; a bound to how many, and an end for those who never read.
+//! Event streams for API clients send complete rows, with no duplicates or gaps across a reconnect. The number of streams is limited, and
+//! stalled ones are closed.
 
 use std::net::SocketAddr;
 
@@ -46,7 +47,7 @@ async fn a_stream_tells_whole_rows_first_and_after_a_break_only_what_changed() {
     let id = first.last().unwrap().id.clone().unwrap();
     let mut resumed = watch(&ci, "/events/ensembles", Some(&id)).await;
     let mut before = first[0].data.clone();
-    // Others may use the ensemble meanwhile: their clients are a change.
+    // Other tests may connect to the ensemble, which changes its client count.
     while let Some(changed) = resumed.next(Duration::from_millis(1_500)).await {
         assert_eq!(changed.kind, "ensemble", "it goes on where it was");
         assert_ne!(changed.data, before, "nothing is told twice");
@@ -160,7 +161,8 @@ async fn a_stream_that_is_never_read_is_cut_and_its_place_is_free_again() {
     }
     let streams = &panel.panel.services.streams;
     panel.until("all of them are open", async || streams.open() == 11).await;
-    // The page goes on telling its counters. Once the kernels keep no more of it, nothing is made for who does not read; then they are cut.
+    // The page's stream keeps sending counters. Once the socket buffers are full, the server stops producing events for the stalled clients
+    // and then disconnects them.
     until("they are cut", 120, async || streams.open() == 1).await;
     assert_eq!(panel.get("/ui/get_viewer").await.status(), 200);
 }

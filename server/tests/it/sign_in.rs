@@ -1,4 +1,4 @@
-//! Signing in and out through the real door, against a real Postgres: who comes in, how slowly guessing goes, and what ends a session.
+//! Sign-in and sign-out through the real endpoints and a real Postgres: authentication, throttling of password guesses, and session expiry.
 
 use std::time::{Duration, Instant};
 
@@ -100,7 +100,7 @@ async fn an_unknown_name_takes_as_long_as_a_wrong_password() {
         door.sign_in(name, "wrong", HERE, "").await;
         asked.elapsed()
     };
-    // Other tests make noise, in both directions. The medians come close, unless an unknown name is answered without a comparison.
+    // Other tests add timing noise in both directions. The medians converge unless an unknown name skips the password comparison.
     let (mut known, mut unknown) = (Vec::new(), Vec::new());
     for round in 0..20 {
         known.push(time("admin").await);

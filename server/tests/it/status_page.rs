@@ -1,4 +1,4 @@
-//! What people learn of an ensemble without changing it: by a link, and by asking what if.
+//! Read-only views of an ensemble: public status links and what-if analysis.
 
 use menagerie_core::clock::Clock;
 use menagerie_model::{EnsembleName, Health, ensemble::past::PastState, timestamp::DAY};

@@ -1,4 +1,4 @@
-//! The audit ledger: append-only for everyone, one chain for all replicas, and whoever alters a row is found.
+//! The audit log: it is append-only for every role, all replicas share one hash chain, and modified rows are detected.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -31,7 +31,7 @@ fn sign_in(actor: &str, seconds: i64) -> AuditIntent {
     }
 }
 
-/// Six rows: three events, the second refused, the third without an outcome.
+/// Creates a database with three audit events in five rows. The second event was refused, and the third has no outcome.
 async fn ledger() -> TestDatabase {
     let db = TestDatabase::new().await;
     let done = db.store.begin_audit(&sign_in("mei", 0)).await.unwrap();
@@ -154,7 +154,7 @@ async fn an_outcome_names_an_intent_and_a_restore_without_a_search_path_is_let_i
     run(format!("set search_path = ''; {account}")).await.unwrap();
 }
 
-/// Does to the table what only its owner can: switches the triggers off first.
+/// Runs a statement with the table's triggers disabled, which only its owner can do.
 async fn tamper(db: &TestDatabase, statement: &str) {
     let all = format!("alter table audit_event disable trigger all; {statement}; alter table audit_event enable always trigger all");
     let all = all.replace(" enable always trigger all", " enable trigger all");
@@ -219,7 +219,7 @@ async fn the_command_line_tells_verified_broken_and_not_checked_apart() {
     assert_eq!(verify_audit(&nowhere).await.code, 2);
 }
 
-/// Clients hang up at any moment, and what was done for them is dropped wherever it stood.
+/// Clients can disconnect at any moment, which drops their request's future at an arbitrary await point.
 #[tokio::test]
 async fn what_nobody_waits_for_any_more_leaves_no_transaction_open() {
     let db = TestDatabase::new().await;

@@ -1,4 +1,5 @@
-//! Operations in Postgres: one holds an ensemble, one engine holds an operation, and nothing is begun or ended without the audit.
+//! Operations in Postgres: an ensemble has at most one open operation, an operation is leased to at most one engine, and every start and
+//! end is audited.
 
 use std::time::Duration;
 
@@ -16,13 +17,13 @@ use crate::support::postgres::TestDatabase;
 
 const LEASE: Duration = Duration::from_secs(30);
 
-/// As if so much time had gone by in Postgres.
+/// Moves the expiry of all leases earlier, as if `seconds` had passed in Postgres.
 async fn later(db: &TestDatabase, seconds: i32) {
     let earlier = sqlx::query("update operation set lease_until = lease_until - make_interval(secs => $1)").bind(f64::from(seconds));
     earlier.execute(&db.pool).await.unwrap();
 }
 
-/// The Kubernetes clusters that an engine knows.
+/// Returns the Kubernetes clusters that an engine is configured with.
 fn here() -> [String; 2] {
     ["alpha", "beta"].map(str::to_owned)
 }

@@ -1,4 +1,4 @@
-//! Migrations, Postgres away, and what the schema refuses by itself.
+//! Migrations, behaviour while Postgres is unavailable, and the schema's constraints.
 
 use std::time::{Duration, Instant};
 
@@ -70,14 +70,15 @@ async fn states_that_make_no_sense_are_refused_by_the_schema() {
     assert!(db.pool.execute(plain).await.unwrap_err().to_string().contains("account_password_hash_check"));
 }
 
-/// Replicas are replaced one by one, and a release may be taken back: what a panel of before reads must be all that it understands, and no more.
+/// Replicas are upgraded one by one, and a release may be rolled back. An older replica must see all the grants that it understands and no
+/// others, or it would treat a grant for one path as a grant for the whole tree.
 #[tokio::test]
 async fn a_panel_of_before_goes_on_with_its_tokens_and_never_takes_a_path_for_the_whole() {
     let db = TestDatabase::new().await;
     let account =
         "insert into account (id, name, kind, created_at) values ('00000000-0000-7000-8000-000000000001', 'ci', 'service', now())";
     db.pool.execute(account).await.unwrap();
-    // As the release before writes and revokes a token.
+    // The statements with which the previous release creates and revokes a token.
     let made = "insert into api_token (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, created_at, expires_at)
          select gen_random_uuid(), '00000000-0000-7000-8000-000000000001', 'old', decode(repeat('01', 32), 'hex'), 'mng_', 'viewer', null, null, null,
                 now(), now() + interval '1 day'

@@ -1,4 +1,4 @@
-//! The Postgres and the networks that people have: databases that belong to somebody else, TLS with an authority of one's own, proxies.
+//! Deployment environments: a database owned by another role, TLS with a private CA, and proxies.
 
 use std::str::FromStr;
 
@@ -26,7 +26,7 @@ use crate::support::{
     wire::Wire,
 };
 
-/// What `migrations/README.md` says of a role without ownership.
+/// Checks the setup that `migrations/README.md` describes for a role without ownership.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_panel_that_owns_nothing_in_its_database_lets_people_in_and_records_it() {
     let database = TestDatabase::without_schema().await;

@@ -1,4 +1,4 @@
-//! The scripts of the test tiers end with a failure whenever one of their steps fails.
+//! The scripts of the test tiers fail whenever one of their steps fails.
 
 use std::{
     os::unix::process::CommandExt,
@@ -7,7 +7,7 @@ use std::{
 
 use crate::support::environment::repository;
 
-/// Runs lines of shell after the library that every tier's script starts with.
+/// Runs shell commands after sourcing the library that every tier's script uses.
 fn run(lines: &str) -> Output {
     let logs = tempfile::tempdir().unwrap();
     let script = format!("set -euo pipefail\n. \"$1\"\nclean_up() {{ echo cleaned up; }}\n{lines}\necho reached the end");

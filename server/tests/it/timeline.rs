@@ -1,4 +1,4 @@
-//! An incident is found afterwards, once, and numbers grow coarser with age without losing their peaks.
+//! The timeline records each incident once, and metrics are downsampled with age without losing their peaks.
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
@@ -73,7 +73,7 @@ async fn what_happened_while_postgres_was_away_is_on_the_timeline_with_its_cause
     wire.mend();
     let second = replica(database.url()).await;
     let lost = Event::Health { health: Health::NoQuorum, underway: None };
-    // It had none while it started, either.
+    // The ensemble also had no quorum during startup, so ignore events before the scale-down.
     let lost_at = async || {
         let scaled = told(&second, &Event::Size { from: 3, to: 1 }).await.pop()?;
         told(&second, &lost).await.into_iter().filter(|at| *at >= scaled).min()
@@ -125,7 +125,7 @@ async fn a_setting_that_somebody_else_changed_is_on_the_timeline_with_both_value
     assert_eq!(changes().await, [("zk-0".into(), "maxSessionTimeout".into(), true, 77_000)]);
 }
 
-/// Two replicas age the rows while late ones arrive and somebody reads.
+/// Two replicas downsample the rows while late rows arrive and a client reads.
 #[tokio::test(flavor = "multi_thread")]
 async fn ageing_under_load_hides_no_peak_from_a_reader_and_loses_none() {
     let (database, now) = (TestDatabase::new().await, Clock.now());
@@ -162,7 +162,7 @@ async fn ageing_under_load_hides_no_peak_from_a_reader_and_loses_none() {
 async fn numbers_grow_coarser_and_keep_their_peaks_and_a_clock_that_jumps_ahead_deletes_nothing() {
     let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now());
     let store = &database.store;
-    // With the number of 10 s points that its spike covers then.
+    // Each age is paired with the number of 10 s points that the spike covers after downsampling.
     let ages = [(3 * HOUR, 1), (3 * DAY, 6), (30 * DAY, 60), (400 * DAY, 0)].map(|(age, points)| (now.plus_ms(-age).floor(HOUR), points));
     for (hour, _) in ages {
         let minute = |index| {

@@ -1,4 +1,4 @@
-//! The charts of an incident, as the server draws them for a browser without scripts.
+//! The charts of an incident, as the server renders them for a browser without JavaScript.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -15,7 +15,8 @@ use crate::support::{
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 
-/// The leader is down from the 20th minute to the 25th, requests pile up at the new one, and from the 40th to the 45th nobody looks.
+/// Builds an hour of metrics. The leader is down from minute 20 to 25, while requests pile up at the new leader. Nothing is recorded from
+/// minute 40 to 45.
 fn incident() -> Series {
     let mut series = Series::new(NOON, HOUR, MINUTE);
     for (minute, myid) in (0..60).filter(|minute| !(40..45).contains(minute)).flat_map(|minute| [1, 2, 3].map(|myid| (minute, myid))) {

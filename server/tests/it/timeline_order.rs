@@ -1,4 +1,4 @@
-//! What happens within one second is listed in the order in which it happened.
+//! Events within the same second are listed in the order in which they happened.
 
 use menagerie_core::clock::Clock;
 use menagerie_model::{

@@ -1,4 +1,4 @@
-//! Asking real members: roles, versions and voting view, over whole, slow, hanging and cut wires.
+//! Queries real members for their roles, versions and voting view, over healthy, slow, hanging and cut connections.
 
 use std::{net::SocketAddr, time::Duration};
 
@@ -11,7 +11,7 @@ use crate::support::{
     members::{Members, srvr},
 };
 
-/// Generous: the first question to a young AdminServer waits for all of Jetty.
+/// Generous, because the first request to a new AdminServer waits for Jetty to initialise.
 const LIMIT: Duration = Duration::from_secs(15);
 
 fn mode(answer: &Answer) -> Option<Mode> {

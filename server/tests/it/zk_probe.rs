@@ -1,4 +1,4 @@
-//! The probing loop before real members whose wires hang, are cut and come back.
+//! The probe loop against real members whose connections hang, are cut and recover.
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
@@ -30,7 +30,7 @@ use crate::support::{
     members::Members,
 };
 
-/// Three real members, each behind a wire on a loopback address of its own.
+/// Three real members, each behind a proxy on its own loopback address.
 struct Wired {
     wires: Vec<Option<Wire>>,
     admins: Vec<Wire>,
@@ -45,7 +45,7 @@ impl Wired {
         Self::start_with(net, false).await
     }
 
-    /// With their AdminServers, where that is wished.
+    /// Starts the proxies and the prober. If `with_admin` is set, the AdminServers are proxied too.
     async fn start_with(net: u8, admin: bool) -> Self {
         let servers = Members::shared().await.addresses.clone();
         let wires = wired(net, &servers).await;
@@ -55,7 +55,7 @@ impl Wired {
         let observed = ObservedEnsemble { admin_port: admins.first().map(|wire| wire.address.port()), ..observed(&wires) };
         let name = observed.name.clone();
         present.observe(observed, None, Clock.now());
-        // An AdminServer that is silent once is left alone for a minute: on a busy machine it gets its time.
+        // An AdminServer that times out once is skipped for a minute, so allow it enough time on a busy machine.
         let timeout_ms = if admin { 3_000 } else { 500 };
         let config = ProbeConfig {
             srvr_interval_ms: 200,
@@ -94,13 +94,13 @@ impl Wired {
         self.wires[index].as_ref().unwrap()
     }
 
-    /// Nothing listens there any more.
+    /// Stops a member's proxy, so that nothing listens on the returned address.
     fn close(&mut self, index: usize) -> SocketAddr {
         self.wires[index].take().unwrap().address
     }
 }
 
-/// One wire to each server, all on one port.
+/// Starts one proxy for each server, all on the same port.
 async fn wired(net: u8, servers: &[SocketAddr]) -> Vec<Wire> {
     let mut wires = vec![Wire::to(servers[0], SocketAddr::from(([127, 0, net, 1], 0))).await];
     let port = wires[0].address.port();
@@ -110,7 +110,7 @@ async fn wired(net: u8, servers: &[SocketAddr]) -> Vec<Wire> {
     wires
 }
 
-/// By a plain connection to the place's address.
+/// Returns a connector that opens a plain TCP connection to the target's address.
 fn plainly() -> Open {
     Arc::new(|_, place: Place| {
         async move {
@@ -227,7 +227,7 @@ async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
         }
     };
     let (all, most) = timeout(Duration::from_secs(60), hurried).await.expect("it is asked again and again");
-    // The end of one connection may still be on its way when the next one comes.
+    // One connection may still be closing when the next one opens.
     assert!(most <= 2, "{most} of {all} at once");
 }
 
@@ -239,11 +239,11 @@ async fn at_rest_a_member_is_asked_no_more_often_than_configured() {
     let (before, _) = wired.wire(0).connections();
     sleep(Duration::from_secs(3)).await;
     let (after, _) = wired.wire(0).connections();
-    // Three seconds are 15 of `srvr` and 3 of `mntr`, a tenth more or less.
+    // Three seconds give 15 `srvr` and 3 `mntr` polls, give or take 10%.
     assert!((10..=22).contains(&(after - before)), "{} questions", after - before);
 }
 
-/// Each question at the client port is a line in the server's log.
+/// Each request to the client port adds a line to ZooKeeper's log.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_does_not_at_its_client_port() {
     let wired = Wired::start_with(15, true).await;
@@ -258,7 +258,7 @@ async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_doe
         timeout(Duration::from_secs(60), reached).await.expect("it is asked again and again");
     };
     let heard = || wired.present.board.find(&wired.name).and_then(|row| row.status.members[0].srvr.clone()).expect("it has answered");
-    // The second time after the server has closed what was kept.
+    // The second round runs after the server has closed the keep-alive connection.
     for _ in 0..2 {
         let before = (plainly(), quietly());
         for _ in 0..15 {

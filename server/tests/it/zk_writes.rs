@@ -1,4 +1,4 @@
-//! A write whose answer is lost: another session sees what became of it.
+//! When the response to a write is lost, another session can determine whether it was applied.
 
 use menagerie_model::{
     EnsembleName,

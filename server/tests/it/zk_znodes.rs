@@ -1,4 +1,4 @@
-//! Reading znodes of a real ensemble: twenty thousand children, ACLs, ephemerals, a megabyte of binary, and a session that breaks.
+//! Reads znodes from a real ensemble: 20,000 children, ACLs, ephemerals, a megabyte of binary data, and a broken session.
 
 use std::time::Duration;
 
@@ -139,7 +139,7 @@ async fn without_a_member_that_answers_there_is_no_session_and_no_long_wait() {
     assert!(asked.elapsed() < Duration::from_secs(3));
 }
 
-/// A walk in pieces: it ends after some znodes and goes on behind the last one, as whoever asks again does.
+/// Walks a tree, resuming after every `page_size` znodes as a paginating client does.
 async fn walked(session: &Session, root: &ZnodePath, piece: usize) -> Vec<String> {
     let (mut all, mut walk, mut left) = (Vec::new(), Walk::from(root), piece);
     while let Some(step) = walk.next(session).await.unwrap() {
@@ -159,7 +159,7 @@ async fn a_walk_meets_every_znode_once_in_order_also_in_pieces_and_from_old_serv
     let client = writer(members).await;
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     let root = format!("/walk-{:08x}", rand::random::<u32>());
-    // Each znode hangs below one that was made before, and names differ from each other in what sorts before a slash and after it.
+    // Each znode is a child of an earlier one. The names include characters that sort before and after a slash.
     let mut paths = vec![root.clone()];
     let mut seed = 7_u32;
     for n in 0..400_usize {

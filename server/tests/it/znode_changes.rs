@@ -1,4 +1,4 @@
-//! Znodes of the shared ensemble, by REST and by page. Each test has a tree of its own.
+//! Changes to znodes of the shared ensemble, through the REST API and the pages. Each test has its own tree.
 
 mod acls;
 mod clear;
@@ -32,10 +32,10 @@ use crate::support::{
 struct Desk {
     panel: TestPanel,
     database: TestDatabase,
-    /// Changes znodes everywhere.
+    /// An API client that may edit all znodes.
     editor: Program,
     address: String,
-    /// A tree that no other test touches.
+    /// The root of a tree that no other test touches.
     root: String,
 }
 
@@ -44,7 +44,7 @@ impl Desk {
         Self::watching(Members::shared().await.cluster(), name).await
     }
 
-    /// For tests that need ensembles beside the shared one.
+    /// Creates a fixture for tests that need other ensembles besides the shared one.
     async fn watching(cluster: ClusterConfig, name: &str) -> Self {
         let (panel, database) = signed_in_to(cluster).await;
         let address = known(&panel).await;
@@ -71,7 +71,7 @@ impl Desk {
         answer
     }
 
-    /// What a change was refused for.
+    /// Asserts that a change is refused, and returns the error's kind, title and detail.
     async fn refused(&self, deed: &str, body: Value) -> String {
         let (status, problem) = self.ask(deed, body).await;
         assert!((400..500).contains(&status), "{status} {problem}");
@@ -100,26 +100,26 @@ impl Desk {
         Shell::new(&self.panel.url, &self.editor.secret).says(&[&["znodes", verb, ensemble], arguments].concat()).await
     }
 
-    /// Creates an open znode with another client.
+    /// Creates a znode with an open ACL, using an independent client.
     async fn plant(&self, below: &str, data: &[u8]) {
         self.other().await.create(&self.at(below), data, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     }
 
-    /// Reads a znode with another client.
+    /// Reads a znode with an independent client.
     async fn bytes(&self, below: &str) -> Option<Vec<u8>> {
         let client = self.other().await;
         client.sync("/").await.unwrap();
         client.get_data(&self.at(below)).await.ok().map(|(data, _)| data)
     }
 
-    /// Opens the page of a change. The panel's user needs the editor's role.
+    /// Fetches the form for a change. The signed-in user needs the editor role.
     async fn form(&self, action: &str, below: &str) -> String {
         let url = format!("{}{}/znodes/{action}", self.panel.url, self.address);
         let url = reqwest::Url::parse_with_params(&url, [("path", self.at(below))]).unwrap();
         self.panel.client.get(url).send().await.unwrap().text().await.unwrap()
     }
 
-    /// Sends the hidden fields of a page, and these. Returns the status, and the new page or its address.
+    /// Submits a page's hidden fields together with `fields`. Returns the status, and the new page or the redirect URL.
     async fn submit(&self, action: &str, page: &str, fields: &[(&str, &str)]) -> (u16, String) {
         let attribute = |tag: &str, name: &str| {
             let value = tag.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0;
@@ -136,7 +136,7 @@ impl Desk {
         (status, if status == 303 { TestPanel::leads_to(&answer) } else { answer.text().await.unwrap() })
     }
 
-    /// Another client of the ensemble.
+    /// Connects an independent ZooKeeper client to the ensemble.
     async fn other(&self) -> Client {
         connector().connect(&Members::shared().await.addresses[0].to_string()).await.unwrap()
     }

@@ -1,4 +1,4 @@
-//! The way to an ensemble is cut in the middle of long work. It fails without a partial result, and comes to its end when it is asked for again.
+//! Znode watches across the loss of a session.
 
 use menagerie_model::{live::Moved, znode::ZnodePath};
 use menagerie_zookeeper::znodes::Watches;

@@ -143,7 +143,7 @@ async fn back_up_within_the_cap(database: &TestDatabase, ensemble: &TestEnsemble
     assert_eq!((backup.state, backup.znodes), (BackupState::Done, znodes));
 }
 
-/// Reads a long answer without keeping it.
+/// Counts the lines of a response without buffering it.
 async fn count_lines(request: RequestBuilder) -> usize {
     let mut answer = request.send().await.unwrap().error_for_status().unwrap();
     let mut lines = 0;

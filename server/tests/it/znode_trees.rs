@@ -18,7 +18,7 @@ use crate::support::{
     shell::Shell,
 };
 
-/// Data as hex and ACL, by the path below the tree.
+/// Returns the hex data and ACL of each znode as kazoo reads them, by relative path.
 async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (String, String)> {
     let mut python = Command::new(std::fs::read_link(program_path("python-kazoo")).unwrap());
     python.args(["-c", include_str!("../fixtures/second_opinion.py"), &members.addresses[0].to_string()]).args(arguments);
@@ -40,7 +40,7 @@ async fn random_trees_are_found_measured_and_taken_to_another_release_as_kazoo_s
         assert_eq!(code, 0, "{arguments:?}: {said}");
         serde_json::from_str::<Value>(&said).unwrap_or_default()
     };
-    // One folder for all, as in Git: each export takes the place of the one before.
+    // Reuse one folder, as in a Git checkout: each export replaces the previous one.
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().to_str().unwrap();
     for (here, there) in [(0, 1), (1, 2), (2, 0)] {
@@ -87,7 +87,7 @@ async fn an_export_a_search_and_a_comparison_go_on_after_their_session_died_and_
     let reader = program(&panel, "viewer", "*").await;
     let lists = ["find?path=/t&text=needle", "compare?path=/t&other=/none"].map(|list| format!("/ensembles/{name}/znode/{list}"));
     let firsts = [reader.get(&lists[0]).await.1, reader.get(&lists[1]).await.1];
-    // The znode at which the export stands goes, and one ahead of it.
+    // Delete the znode at the export's cursor, and one that it hasn't reached.
     client.delete(exported.last().unwrap().path.as_str(), None).await.unwrap();
     client.delete(&paths.remove(4_900), None).await.unwrap();
     let before = ensemble.pod_uids().await;

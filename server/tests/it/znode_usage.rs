@@ -1,4 +1,4 @@
-//! How much a tree holds, on a real ensemble.
+//! Usage measurement on a real ensemble.
 
 use serde_json::json;
 use zookeeper_client::{Acls, CreateMode};
@@ -33,7 +33,7 @@ async fn a_sample_tells_what_is_large_what_grew_since_yesterday_and_what_is_near
     }
     let reader = program(&panel, "viewer", "*").await;
     let mut usage = json!({});
-    // On a busy machine it gives way for so long that it says it did not see all.
+    // On a busy machine the walk may back off until it reports a partial result.
     panel
         .until("all is measured", async || {
             usage = reader.get(&format!("/ensembles/{name}/znode/usage")).await.1;

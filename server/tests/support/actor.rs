@@ -1,4 +1,4 @@
-//! Actors with given rights, without any account behind them.
+//! Request contexts with given permissions and no stored account.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -7,7 +7,7 @@ use menagerie_model::access::{AccountKind, Binding, Role, Scope};
 use tokio::sync::watch;
 use uuid::Uuid;
 
-/// An administrator of everything, by name.
+/// Returns the context of a global administrator with this name.
 pub fn admin(name: &str) -> OpContext {
     with_roles(name, vec![Binding { role: Role::Admin, scope: Scope::Everything }])
 }

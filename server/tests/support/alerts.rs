@@ -11,7 +11,7 @@ use super::{
     postgres::TestDatabase,
 };
 
-/// A replica that looks after the shared ensemble.
+/// Starts a replica that monitors the shared ensemble.
 pub async fn replica(database: &TestDatabase, receivers: &[ReceiverConfig]) -> TestPanel {
     let cluster = ClusterConfig { namespace: Some(Members::shared().await.namespace.clone()), ..test_cluster() };
     let mut config = config(&database.url(), vec![cluster]);
@@ -19,7 +19,7 @@ pub async fn replica(database: &TestDatabase, receivers: &[ReceiverConfig]) -> T
     TestPanel::start(config).await
 }
 
-/// The first replica, with every rule off: on a busy machine they would fire with good reason.
+/// Starts the first replica with every rule disabled, because on a busy machine the rules would legitimately fire.
 pub async fn calm(database: &TestDatabase, receivers: &[ReceiverConfig]) -> (TestPanel, Program) {
     let panel = replica(database, receivers).await;
     panel.sign_in().await;
@@ -30,7 +30,7 @@ pub async fn calm(database: &TestDatabase, receivers: &[ReceiverConfig]) -> (Tes
     (panel, admin)
 }
 
-/// Every server has open files, and none has all.
+/// Sets the threshold of the file descriptor rule. Every server is above 0% and below 100%, so this can fire or resolve the alert.
 pub async fn limit(admin: &Program, percent: u32) {
     let threshold = json!({"scope": "test", "rule": "file_descriptors", "limit": percent, "seconds": 1});
     assert_eq!(admin.post("/alert-thresholds", &threshold).await.0, 201);

@@ -1,4 +1,4 @@
-//! A wire to the test node's API server that can be cut and mended, and a kubeconfig that leads over it.
+//! A proxy to the test node's API server that can be disconnected and reconnected, and a kubeconfig that uses it.
 
 use std::net::SocketAddr;
 
@@ -13,7 +13,7 @@ use tokio::{
 
 use super::{identity::changed_kubeconfig, kube::panel_kubeconfig, member_wire::Wire};
 
-/// The wire.
+/// A TCP proxy in front of the API server.
 pub struct ApiWire {
     folder: TempDir,
     here: SocketAddr,
@@ -22,7 +22,7 @@ pub struct ApiWire {
 }
 
 impl ApiWire {
-    /// A wire to the API server of that cluster, mended.
+    /// Starts a proxy to this cluster's API server.
     pub async fn to(cluster: &ClusterConfig) -> Self {
         let mut access = Kubeconfig::read_from(cluster.kubeconfig.as_ref().unwrap()).unwrap();
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
@@ -37,19 +37,19 @@ impl ApiWire {
         wire
     }
 
-    /// The cluster, over this wire.
+    /// Returns `base` with a kubeconfig that goes through this proxy.
     pub fn cluster(&self, of: &ClusterConfig) -> ClusterConfig {
         ClusterConfig { kubeconfig: Some(self.folder.path().join("kubeconfig")), ..of.clone() }
     }
 
-    /// Drops every connection and lets no new one through.
+    /// Drops every connection and refuses new ones.
     pub async fn cut(&mut self) {
         let running = self.running.take().unwrap();
         running.abort();
         drop(running.await);
     }
 
-    /// Lets connections through again.
+    /// Accepts connections again.
     pub async fn mend(&mut self) {
         let listener = TcpListener::bind(self.here).await.unwrap();
         self.carry(listener);
@@ -71,7 +71,7 @@ impl ApiWire {
     }
 }
 
-/// The way to the same cluster over a wire that can be cut.
+/// Returns a fault-injecting proxy to the test cluster, and a kubeconfig that goes through it.
 pub async fn wired_kubeconfig() -> (Wire, NamedTempFile) {
     let server = Kubeconfig::read_from(panel_kubeconfig()).unwrap().clusters[0].cluster.clone().unwrap().server.unwrap();
     let address: SocketAddr = server.trim_start_matches("https://").parse().unwrap();

@@ -1,4 +1,4 @@
-//! What somebody asked of the test node's API server, by its own audit log.
+//! Reads requests from the audit log of the test node's API server.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 use super::environment::kubeconfig;
 
-/// One request, as the API server wrote it down.
+/// A request as the API server logged it.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Asked {
@@ -50,7 +50,7 @@ struct Annotations {
 }
 
 impl Asked {
-    /// Everything that was asked under that name.
+    /// Returns all requests made by this user.
     pub fn all(user: &str) -> Vec<Self> {
         let folder = kubeconfig().with_file_name("log");
         let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
@@ -60,12 +60,13 @@ impl Asked {
         lines.lines().filter_map(|line| serde_json::from_str::<Self>(line).ok()).filter(|asked| asked.user.username == user).collect()
     }
 
-    /// Whether the roles did not give it.
+    /// Returns whether authorisation denied the request.
     pub fn refused(&self) -> bool {
         self.annotations.decision == "forbid"
     }
 
-    /// The permissions that it took; none where it was no object that was asked for. A server-side apply that makes an object takes two.
+    /// Returns the permissions that the request needed: none for a non-resource request, and two for a server-side apply that created an
+    /// object.
     pub fn took(&self) -> BTreeSet<Permission> {
         let Some(object) = &self.object_ref else { return BTreeSet::new() };
         let resource = match object.subresource.as_str() {

@@ -1,4 +1,4 @@
-//! A certificate authority of a test's own, by the program that people take for it.
+//! A certificate authority for one test, backed by the `openssl` command.
 
 use std::fs;
 
@@ -8,10 +8,10 @@ use super::environment::program;
 
 const KEY: [&str; 5] = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
-/// Its files are gone when it is dropped.
+/// A certificate authority whose files are deleted on drop.
 pub struct Authority {
     files: TempDir,
-    /// Its certificate, in PEM.
+    /// The CA certificate, in PEM.
     pub certificate: String,
 }
 
@@ -24,7 +24,7 @@ impl Authority {
         this
     }
 
-    /// A key and the certificate for it, in one file as servers and clients take them.
+    /// Issues a key and its certificate as one PEM text, as servers and clients expect them.
     pub fn issue(&self, name: &str) -> String {
         let (subject, [key, request, certificate]) = (format!("/CN={name}"), ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}")));
         self.openssl(&["req", "-subj", &subject, "-keyout", &key, "-out", &request], &KEY);

@@ -10,10 +10,10 @@ use super::{environment::program, operations::until, process::free};
 const USER: &str = "menagerie";
 pub const SECRET: &str = "what/only+the=store knows";
 
-/// MinIO, which ends when this is dropped.
+/// A MinIO process, which is killed on drop.
 pub struct TestBucket {
     child: Child,
-    /// Backups that go there.
+    /// A backup configuration that points to the bucket.
     pub config: BackupConfig,
     _data: TempDir,
 }

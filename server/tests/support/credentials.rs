@@ -1,11 +1,11 @@
-//! Znodes behind an ACL, and the credentials that open them.
+//! Znodes protected by an ACL, and the credentials that give access to them.
 
 use serde_json::Value;
 use zookeeper_client::{Acls, CreateMode};
 
 use super::{members::connector, people::Program};
 
-/// Creates a znode that only somebody with that name and password may touch.
+/// Creates a znode that only this `user:password` identity can access, and returns its path.
 pub async fn guarded(address: &str, identity: &str) -> String {
     let path = format!("/guarded-{:08x}", rand::random::<u32>());
     let owner = connector().with_auth("digest", identity.as_bytes()).connect(address).await.unwrap();

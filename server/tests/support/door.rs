@@ -1,4 +1,4 @@
-//! The sign-in door alone, on a port of its own, with one page that says who asks.
+//! A server with only the sign-in endpoints, on its own port, plus one page that returns the current user's name.
 
 use std::{net::SocketAddr, sync::Arc};
 
@@ -19,7 +19,7 @@ use server::http::{session, sign_in};
 
 pub const PASSWORD: &str = "correct horse battery staple";
 
-/// A door and the accounts behind it.
+/// A running sign-in server and its accounts.
 pub struct Door {
     pub accounts: Arc<Accounts>,
     pub url: String,
@@ -27,7 +27,7 @@ pub struct Door {
 }
 
 impl Door {
-    /// A replica of the door on that database, which has its administrator.
+    /// Starts a replica on this database, and ensures that the administrator exists.
     pub async fn open(database_url: &str) -> Self {
         let store = Store::connect_lazy(&database_url.into()).unwrap();
         let config = SessionConfig { secure_cookie: false, trust_forwarded_for: true, ..SessionConfig::default() };
@@ -53,13 +53,13 @@ impl Door {
         request.header("x-forwarded-for", origin).header(header::COOKIE, cookie).send().await.unwrap()
     }
 
-    /// Signs the administrator in and answers the cookie, `name=value`.
+    /// Signs in as the administrator and returns the cookie as `name=value`.
     pub async fn cookie(&self) -> String {
         let response = self.sign_in("admin", PASSWORD, "10.0.0.1", "").await;
         set_cookie(&response).split(';').next().unwrap().to_owned()
     }
 
-    /// Who that cookie is.
+    /// Returns the name of the user that this cookie belongs to.
     pub async fn who(&self, cookie: &str) -> String {
         let response = self.client.get(format!("{}/me", self.url)).header(header::COOKIE, cookie).send().await.unwrap();
         response.text().await.unwrap()
@@ -71,7 +71,7 @@ impl Door {
     }
 }
 
-/// The first administrator of the tests.
+/// Returns the configuration of the tests' first administrator.
 pub fn admin() -> FirstAdminConfig {
     FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }
 }
@@ -80,7 +80,7 @@ pub fn set_cookie(response: &Response) -> String {
     response.headers().get(header::SET_COOKIE).map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
 }
 
-/// Where an answer leads.
+/// Returns the `Location` header, or an empty string.
 pub fn leads_to(response: &Response) -> String {
     response.headers().get(header::LOCATION).map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
 }

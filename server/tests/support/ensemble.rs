@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use super::{environment::Tier, kubelet::Kubelet, loopback, members, node, operations::until, panel::test_cluster};
 
-/// The name of every ensemble made here; its namespace tells them apart.
+/// The name of every test ensemble. Their namespaces tell them apart.
 pub const NAME: &str = "zk";
 
 /// A namespace, and an ensemble in it.
@@ -28,10 +28,10 @@ pub struct TestEnsemble {
     has_fixed_name: bool,
 }
 
-/// What may be peculiar about an ensemble.
+/// Options for a test ensemble.
 #[derive(Default)]
 pub struct Shape {
-    /// More lines of `zoo.cfg`.
+    /// Extra lines for `zoo.cfg`.
     pub zoo_cfg: &'static str,
     /// The servers' `jaas.conf`.
     pub jaas: &'static str,
@@ -39,21 +39,21 @@ pub struct Shape {
     pub max_buffer: Option<u32>,
     /// A larger heap than the usual 160 MB. Only servers without a kubelet get it.
     pub heap_mb: Option<u32>,
-    /// The port for clients with TLS; where that is 2181, there is none without.
+    /// The TLS client port. If it is 2181, there is no plaintext port.
     pub secure_port: Option<u16>,
-    /// Whether `secure_port` is the only port for clients, under a name that says nothing.
+    /// Whether `secure_port` is the only client port, with a name that doesn't hint at TLS.
     pub has_no_plain_port: bool,
-    /// More files beside `zoo.cfg`.
+    /// Extra files next to `zoo.cfg`.
     pub files: Vec<(&'static str, String)>,
     /// Whether the transaction log has a volume of its own, as in the Docker image. Only on a node.
     pub has_log_volume: bool,
-    /// Whether a disruption budget lets one pod go at a time.
+    /// Whether a PodDisruptionBudget allows only one unavailable pod.
     pub budget: bool,
-    /// For so long a server serves on after its pod was told to end.
+    /// How long a server keeps serving after its pod starts terminating.
     pub ends_after_s: u16,
 }
 
-/// An administrator's client of the test node, whose kubeconfig lies beside the panel's.
+/// Returns an administrator's client for the test node. Its kubeconfig is next to Menagerie's.
 pub async fn kubernetes(cluster: &ClusterConfig) -> Client {
     drop(rustls::crypto::ring::default_provider().install_default());
     let file = cluster.kubeconfig.as_ref().expect("a kubeconfig").with_file_name("kubeconfig");
@@ -63,7 +63,7 @@ pub async fn kubernetes(cluster: &ClusterConfig) -> Client {
 }
 
 impl TestEnsemble {
-    /// An empty namespace.
+    /// Creates a namespace without an ensemble.
     pub async fn nowhere(cluster: &ClusterConfig) -> Self {
         Self::in_namespace(&format!("it-{}", &uuid::Uuid::new_v4().simple().to_string()[..12]), cluster).await
     }
@@ -77,19 +77,19 @@ impl TestEnsemble {
         Self { client, namespace: namespace.into(), kubelet: None, has_fixed_name: false }
     }
 
-    /// The same as [`Self::plain`], in a namespace of that name.
+    /// Works like [`Self::plain`], in a namespace with this name.
     pub async fn plain_in(namespace: &str, cluster: &ClusterConfig, members: u16) -> Self {
         let mut ensemble = Self::in_namespace(namespace, cluster).await;
         ensemble.has_fixed_name = true;
         ensemble.add_ensemble(members, &Shape::default()).await
     }
 
-    /// Members that were told of each other at start, without `reconfig`.
+    /// Creates an ensemble with a static server list and no `reconfig`.
     pub async fn plain(cluster: &ClusterConfig, members: u16) -> Self {
         Self::shaped(cluster, members, &Shape::default()).await
     }
 
-    /// The same, with peculiarities.
+    /// Works like [`Self::plain`], with options.
     pub async fn shaped(cluster: &ClusterConfig, members: u16, shape: &Shape) -> Self {
         Self::nowhere(cluster).await.add_ensemble(members, shape).await
     }
@@ -144,38 +144,35 @@ impl TestEnsemble {
         self
     }
 
-    /// The cluster of a panel that looks after this namespace alone: whatever other tests have there costs it nothing.
+    /// Returns a cluster configuration limited to this namespace, so that other tests' ensembles add no load.
     pub fn cluster(&self) -> ClusterConfig {
         ClusterConfig { namespace: Some(self.namespace.clone()), ..test_cluster() }
     }
 
-    /// Its full name in a panel whose cluster is called `test`.
+    /// Returns the ensemble's full name in a cluster called `test`.
     pub fn name(&self) -> EnsembleName {
         EnsembleName::new("test", self.namespace.clone(), NAME)
     }
 
-    /// The pods of the namespace.
     pub fn pods(&self) -> Api<Pod> {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
-    /// Its StatefulSet.
     pub fn stateful_sets(&self) -> Api<StatefulSet> {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
-    /// Its volume claims.
     pub fn claims(&self) -> Api<PersistentVolumeClaim> {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
-    /// The uids of its pods, in order of name.
+    /// Returns the pods' UIDs, ordered by pod name.
     pub async fn pod_uids(&self) -> Vec<String> {
         let pods = self.pods().list(&kube::api::ListParams::default()).await.expect("the pods");
         pods.items.into_iter().filter_map(|pod| pod.metadata.uid).collect()
     }
 
-    /// Returns a connect string that works from this machine: the client Service, or on loopback, where Services lead nowhere, the pods.
+    /// Returns a connect string that works from this machine: the client Service, or the pods on loopback, where Services aren't routed.
     pub async fn client_address(&self) -> String {
         if crate::TIER == Tier::Loopback {
             let pods = self.pods().list(&kube::api::ListParams::default()).await.expect("the pods");
@@ -219,8 +216,10 @@ fn object<T: serde::de::DeserializeOwned>(value: Value) -> T {
     serde_json::from_value(value).expect("an object that Kubernetes understands")
 }
 
-/// Java keeps an address for 30 s and the lack of one for 10: a member that came back under another address would stand outside for so long, because
-/// a server with a higher id dials back by name.
+/// The start script, which shortens Java's DNS caching.
+///
+/// Java caches an address for 30 s and a failed lookup for 10 s. A member that came back with a new address would be excluded for that
+/// long, because a server with a higher ID connects back by name.
 const START: &str = "set -e\nmkdir -p /data/log\necho $((${HOSTNAME##*-} + 1)) >/data/myid\n\
     export SERVER_JVMFLAGS=\"-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 $SERVER_JVMFLAGS\"\nexec zkServer.sh start-foreground\n";
 

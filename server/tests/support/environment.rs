@@ -1,4 +1,4 @@
-//! Where a test finds Postgres, Kubernetes and other programs.
+//! Locates Postgres, Kubernetes and other programs for the tests.
 
 use std::{
     env,
@@ -8,7 +8,7 @@ use std::{
     sync::LazyLock,
 };
 
-/// The environment that a test program runs against.
+/// The environment that a test binary runs against.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tier {
     /// Plain processes on loopback, which the first test starts (`end2end/services/services.sh`).
@@ -24,7 +24,7 @@ struct Environment {
     _in_use: Option<File>,
 }
 
-/// A failure is kept, so that every test of the process reports the cause.
+/// Caches a failure too, so that every test in the process reports the cause.
 static ENVIRONMENT: LazyLock<Result<Environment, String>> = LazyLock::new(|| match crate::TIER {
     Tier::Loopback => start_services(),
     Tier::Node => read_variables(),
@@ -48,7 +48,7 @@ fn start_services() -> Result<Environment, String> {
     Ok(Environment { kubeconfig: repository(".local/services/kubeconfig"), database_url, _in_use: Some(in_use) })
 }
 
-/// Whether `make test` has started them, which saves each test process a run of the script.
+/// Returns whether `make test` has already started the services, which saves each test process a run of the script.
 #[expect(clippy::disallowed_methods, reason = "the script passes it on in the environment")]
 fn are_services_up() -> bool {
     env::var("MENAGERIE_TEST_SERVICES").is_ok_and(|state| state == "up")
@@ -83,12 +83,12 @@ pub fn program_path(name: &str) -> PathBuf {
     path
 }
 
-/// Prepares a run of such a program.
+/// Returns a command for the program at [`program_path`].
 pub fn program(name: &str) -> Command {
     Command::new(program_path(name))
 }
 
-/// Prepares a run of `kubectl` or `helm` as the cluster's administrator.
+/// Returns a `kubectl` or `helm` command that runs as the cluster's administrator.
 pub fn cluster_client(name: &str) -> Command {
     let mut command = program(name);
     command.env("KUBECONFIG", kubeconfig());

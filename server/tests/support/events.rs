@@ -1,4 +1,4 @@
-//! Server-sent events as a program reads them.
+//! Reads server-sent events as an API client would.
 
 use std::{pin::Pin, time::Duration};
 
@@ -7,7 +7,6 @@ use reqwest::Response;
 use serde_json::Value;
 use tokio::time::timeout;
 
-/// One event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Told {
     pub kind: String,
@@ -15,7 +14,7 @@ pub struct Told {
     pub data: Value,
 }
 
-/// A stream that is being read.
+/// An open event stream.
 pub struct Events {
     bytes: Pin<Box<dyn Stream<Item = reqwest::Result<Vec<u8>>> + Send>>,
     text: String,
@@ -27,7 +26,7 @@ impl Events {
         Self { bytes: Box::pin(answer.bytes_stream().map(|part| part.map(|bytes| bytes.to_vec()))), text: String::new() }
     }
 
-    /// The next event; nothing where the stream ends, or says nothing for so long.
+    /// Returns the next event, or `None` if the stream ends or none arrives in time.
     pub async fn next(&mut self, within: Duration) -> Option<Told> {
         timeout(within, self.read()).await.ok().flatten()
     }
@@ -49,7 +48,7 @@ impl Events {
         }
     }
 
-    /// Everything up to the first event with an id.
+    /// Returns all events up to and including the first one with an ID.
     pub async fn bundle(&mut self) -> Vec<Told> {
         let mut told = Vec::new();
         while told.last().is_none_or(|last: &Told| last.id.is_none()) {

@@ -1,4 +1,4 @@
-//! Who asks the API server: a service account of a test's own, with the roles that the test gives it.
+//! A Kubernetes service account for one test, with the roles that the test grants it.
 
 use k8s_openapi::api::{
     authentication::v1::TokenRequest,
@@ -28,7 +28,7 @@ pub struct Identity {
     pub kubeconfig: NamedTempFile,
 }
 
-/// The panel's kubeconfig with a change.
+/// Writes a modified copy of Menagerie's kubeconfig.
 pub fn changed_kubeconfig(change: impl FnOnce(&mut Kubeconfig)) -> NamedTempFile {
     let mut access = Kubeconfig::read_from(panel_kubeconfig()).unwrap();
     change(&mut access);
@@ -38,7 +38,7 @@ pub fn changed_kubeconfig(change: impl FnOnce(&mut Kubeconfig)) -> NamedTempFile
 }
 
 impl Identity {
-    /// An account that may do nothing.
+    /// Creates an account without permissions.
     pub async fn new(client: &Client, namespace: &str) -> Self {
         let accounts: Api<ServiceAccount> = Api::namespaced(client.clone(), namespace);
         let account = serde_json::from_value(json!({"metadata": {"name": NAME}})).unwrap();
@@ -50,7 +50,7 @@ impl Identity {
         Self { client: client.clone(), namespace: namespace.into(), kubeconfig }
     }
 
-    /// Gives a role of the cluster everywhere.
+    /// Binds a ClusterRole cluster-wide.
     pub async fn may(self, role: &str) -> Self {
         let binding: ClusterRoleBinding = serde_json::from_value(self.binding(&format!("{role}-{}", self.namespace), role)).unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &binding).await.unwrap();
@@ -58,7 +58,7 @@ impl Identity {
         self
     }
 
-    /// Gives a role of the cluster in the account's own namespace.
+    /// Binds a ClusterRole in the account's namespace.
     pub async fn may_here(self, role: &str) -> Self {
         let binding: RoleBinding = serde_json::from_value(self.binding(role, role)).unwrap();
         Api::namespaced(self.client.clone(), &self.namespace).create(&PostParams::default(), &binding).await.unwrap();
@@ -66,7 +66,7 @@ impl Identity {
         self
     }
 
-    /// Everywhere may be read everything but events and disruption budgets.
+    /// Grants cluster-wide read access, except to events and PodDisruptionBudgets.
     pub async fn may_read_a_part(self) -> Self {
         let may = json!(["get", "list", "watch"]);
         let role = format!("part-{}", self.namespace);
@@ -83,17 +83,17 @@ impl Identity {
         self.may(&role).await
     }
 
-    /// The test node's cluster, as this account may see it.
+    /// Returns a configuration that accesses the test cluster as this account.
     pub fn cluster(&self) -> ClusterConfig {
         ClusterConfig { kubeconfig: Some(self.kubeconfig.path().into()), ..test_cluster() }
     }
 
-    /// The name under which the API server knows it.
+    /// Returns the account's user name in the API server.
     pub fn user(&self) -> String {
         format!("system:serviceaccount:{}:{NAME}", self.namespace)
     }
 
-    /// Takes away what does not go with the namespace.
+    /// Deletes the cluster-scoped objects, which aren't removed with the namespace.
     pub async fn remove(self) {
         let (roles, bindings): (Api<ClusterRole>, Api<ClusterRoleBinding>) = (Api::all(self.client.clone()), Api::all(self.client.clone()));
         let delete = DeleteParams::default();
@@ -103,7 +103,7 @@ impl Identity {
         }
     }
 
-    /// The API server authorizes from a cache, which lags behind a new binding.
+    /// Waits until the role is in effect. The API server authorises from a cache, which lags behind a new binding.
     async fn wait_for_role(&self, role: &str, namespace: Option<&str>) {
         let rules = Api::<ClusterRole>::all(self.client.clone()).get(role).await.unwrap().rules.unwrap_or_default();
         let reviews: Api<SubjectAccessReview> = Api::all(self.client.clone());
@@ -135,8 +135,9 @@ impl Identity {
     }
 }
 
-/// Members are asked at their addresses only: pods of other tests that just start have no route yet, and the way through the API server is not this
-/// reader's.
+/// Returns the reader's cluster configuration with direct connections only.
+///
+/// Other tests' pods have no route while they start, and this reader lacks permission to fall back to port-forwarding.
 pub fn directly(reader: &Identity) -> ClusterConfig {
     ClusterConfig { route: Route::Direct, ..reader.cluster() }
 }

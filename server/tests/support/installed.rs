@@ -1,4 +1,4 @@
-//! A panel that runs in the cluster itself, from its real image.
+//! Helpers that install Menagerie in the test cluster from its real image.
 
 use std::{
     io::{BufRead, BufReader},
@@ -6,22 +6,24 @@ use std::{
     process::{Child, ChildStdout, Command, Stdio},
 };
 
-use super::environment::{cluster_client, repository};
-use super::node;
+use super::{
+    environment::{cluster_client, repository},
+    node,
+};
 
-/// The panel's image, under the names of two versions, and a Postgres that does what the official image does.
+/// The Menagerie image, which is tagged with both `VERSIONS`. `POSTGRES_IMAGE` behaves like the official Postgres image.
 pub const PANEL: &str = "docker.io/local/menagerie";
 pub const POSTGRES: &str = "docker.io/local/postgres:17";
 pub const VERSIONS: [&str; 2] = ["now", "next"];
 
-/// What a command said; it has to succeed.
+/// Runs a command and returns its stdout. Panics if it fails.
 pub fn said(command: &mut Command) -> String {
     let output = command.output().unwrap();
     assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// Puts both images on the test node.
+/// Builds both images and imports them into the test node.
 pub fn import_images() {
     let folder = tempfile::tempdir().unwrap();
     let archives = ["panel.tar", "postgres.tar"].map(|name| folder.path().join(name));
@@ -34,19 +36,19 @@ pub fn import_images() {
     }
 }
 
-/// kubectl in a namespace.
+/// Runs kubectl in a namespace and returns its stdout.
 pub fn kubectl(namespace: &str, arguments: &[&str]) -> String {
     said(cluster_client("kubectl").args(["-n", namespace]).args(arguments))
 }
 
-/// The chart in a namespace, with values.
+/// Installs or upgrades the chart, and waits until it is ready.
 pub fn helm(verb: &str, namespace: &str, values: &[&str]) -> String {
     let mut command = cluster_client("helm");
     command.args([verb, "panel"]).arg(repository("deploy/chart")).args(["--namespace", namespace]);
     said(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
 }
 
-/// The chart's objects with values, and what the API server says of them without keeping any.
+/// Renders the chart and applies it as a server-side dry run. Returns the manifests and kubectl's output.
 pub fn tried(values: &Path, arguments: &[&str]) -> (String, String) {
     let mut template = cluster_client("helm");
     template.args(["template", "panel"]).arg(repository("deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
@@ -58,10 +60,10 @@ pub fn tried(values: &Path, arguments: &[&str]) -> (String, String) {
     (objects, accepted)
 }
 
-/// `kubectl port-forward` to a Service, as a person opens it from a laptop; it ends when it is dropped.
+/// A running `kubectl port-forward` to a Service. It is killed when dropped.
 pub struct Forwarded {
     child: Child,
-    /// It ends when nobody listens any more.
+    /// Held open, because kubectl exits when its stdout is closed.
     _says: BufReader<ChildStdout>,
     pub url: String,
 }

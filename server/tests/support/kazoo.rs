@@ -1,4 +1,4 @@
-//! kazoo, as a client that shares no code with Menagerie's.
+//! Runs kazoo, a ZooKeeper client that shares no code with Menagerie's.
 
 use serde_json::Value;
 use tokio::process::Command;

@@ -16,7 +16,7 @@ pub struct Realm {
 }
 
 impl Realm {
-    /// Creates it for the panel at this URL. Mei is in these groups, and has these realm roles.
+    /// Creates a realm for the Menagerie at this URL. Mei gets these groups and realm roles.
     pub async fn create(panel: &str, groups: &[String], roles: &[&str]) -> Self {
         let server = std::env::var_os("MENAGERIE_TEST_KEYCLOAK").expect("Keycloak isn't running: use `make test-all PARTS=keycloak`");
         let user_id = uuid::Uuid::now_v7().to_string();

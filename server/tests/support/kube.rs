@@ -1,4 +1,4 @@
-//! The local node: a watched cluster, a namespace per test, and questions to real members.
+//! A namespace per test, with a watched cluster and helpers that query real members.
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
@@ -28,12 +28,12 @@ use super::{environment::kubeconfig, members, panel::test_cluster};
 
 const IMAGE: &str = "docker.io/local/zookeeper:3.9.4";
 
-/// Who the panel is on that node: its roles are those of `deploy/kubernetes/`.
+/// Returns the kubeconfig of Menagerie's service account, which has the roles in `deploy/kubernetes/`.
 pub fn panel_kubeconfig() -> PathBuf {
     kubeconfig().with_file_name("panel.kubeconfig")
 }
 
-/// A namespace of the node with a cluster that is watched.
+/// A namespace for one test, and a `Cluster` that watches it.
 pub struct Site {
     pub cluster: Arc<Cluster>,
     pub client: Client,
@@ -41,7 +41,7 @@ pub struct Site {
     watching: JoinHandle<()>,
 }
 
-/// A cluster of that kubeconfig, watched until the handle is aborted.
+/// Connects to a cluster and watches it until the handle is aborted.
 pub async fn watched(kubeconfig: PathBuf, route: Route, namespace: Option<&str>) -> (Arc<Cluster>, JoinHandle<()>) {
     let config = ClusterConfig { kubeconfig: Some(kubeconfig), route, namespace: namespace.map(str::to_owned), ..test_cluster() };
     let clusters = Clusters::connect(&[config]);
@@ -56,7 +56,7 @@ pub async fn watched(kubeconfig: PathBuf, route: Route, namespace: Option<&str>)
 impl Drop for Site {
     fn drop(&mut self) {
         self.watching.abort();
-        // The pods of a failed test would take the node's time from the others.
+        // The pods of a failed test would take CPU time from other tests.
         if std::thread::panicking() {
             members::delete_namespace_blocking(&self.namespace);
         }
@@ -64,12 +64,12 @@ impl Drop for Site {
 }
 
 impl Site {
-    /// Seen by a panel that looks after this namespace alone.
+    /// Creates a namespace and watches only that one.
     pub async fn new(route: Route) -> Self {
         Self::seen_by(route, true).await
     }
 
-    /// Seen by a panel that looks after all of them.
+    /// Creates a namespace and watches all namespaces.
     pub async fn among_others(route: Route) -> Self {
         Self::seen_by(route, false).await
     }
@@ -85,7 +85,7 @@ impl Site {
         site
     }
 
-    /// The same namespace, reached another way.
+    /// Watches the namespace of `other`, with a different route to its pods.
     pub async fn over(other: &Site, route: Route) -> Self {
         let (cluster, watching) = watched(panel_kubeconfig(), route, Some(&other.namespace)).await;
         let site = Self { cluster, client: other.client.clone(), namespace: other.namespace.clone(), watching };
@@ -97,7 +97,7 @@ impl Site {
         EnsembleName::new("test", &self.namespace, name)
     }
 
-    /// Writes objects of a fixture as somebody else than the panel.
+    /// Applies a fixture's objects with a field manager other than Menagerie's.
     pub async fn write(&self, yaml: &str) {
         for document in yaml.replace("NAMESPACE", &self.namespace).replace("IMAGE", IMAGE).split("\n---\n") {
             let object: DynamicObject = serde_saphyr::from_str(document).unwrap();
@@ -111,7 +111,7 @@ impl Site {
         }
     }
 
-    /// Takes the namespace with everything in it away.
+    /// Deletes the namespace and everything in it.
     pub async fn remove(self) {
         Api::<Namespace>::all(self.client.clone()).delete(&self.namespace, &DeleteParams::default()).await.unwrap();
     }
@@ -124,19 +124,20 @@ impl Site {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
-    /// The ensemble as the watches know it.
+    /// Returns the ensemble from the watch caches.
     pub fn seen(&self, name: &str) -> Option<ObservedEnsemble> {
         self.cluster.observe(&self.namespace, name, Clock.now()).pop()
     }
 
-    /// The same, while every member has a pod.
+    /// Returns the ensemble only if every member has a pod.
     pub fn seen_whole(&self, name: &str) -> Option<ObservedEnsemble> {
         self.seen(name).filter(|seen| seen.members.iter().all(|member| member.facts.is_some()))
     }
 
-    /// Looks every 100 ms until there is something, for at most 180 s.
+    /// Polls every 100 ms until `poll` returns a value, for at most 180 s.
     ///
-    /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a minute.
+    /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a
+    /// minute.
     pub async fn until<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
         let end = Instant::now() + Duration::from_secs(180);
         loop {
@@ -154,13 +155,13 @@ impl Site {
         Some(Place { namespace: self.namespace.clone(), pod: member.pod.clone(), ip, port: seen.client_port })
     }
 
-    /// What a member answers to `srvr`.
+    /// Returns a member's response to `srvr`.
     pub async fn srvr(&self, seen: &ObservedEnsemble, ordinal: usize) -> Option<Answer> {
         let stream = self.cluster.open(&self.place(seen, ordinal)?).await.ok()?;
         four_letter::srvr(stream, Duration::from_secs(2)).await.ok()
     }
 
-    /// The modes in order of ordinal, of members that serve.
+    /// Returns the modes of the serving members, ordered by ordinal.
     pub async fn modes(&self, name: &str) -> Vec<Mode> {
         let Some(seen) = self.seen(name) else { return vec![] };
         let mut modes = Vec::new();
@@ -172,7 +173,7 @@ impl Site {
         modes
     }
 
-    /// Waits until `members` serve and one leads.
+    /// Waits until this many members are serving and one of them is the leader.
     pub async fn serving(&self, name: &str, members: usize) {
         self.until("all to serve under one leader", async || {
             let modes = self.modes(name).await;
@@ -187,17 +188,17 @@ impl Site {
         self.until("it to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
     }
 
-    /// The super-user, by the way that the product has.
+    /// Opens a super-user session through the production code.
     pub async fn super_user(&self, name: &str) -> SuperUser {
         let seen = self.seen(name).unwrap();
         let password: SecretString = self.cluster.read_super_secret(&self.namespace, seen.super_secret.as_deref().unwrap()).await.unwrap();
         let address = self.cluster.reach(self.place(&seen, 0).unwrap()).await.unwrap().address;
-        // A member that has just changed its leader takes no session for a moment.
+        // A member refuses sessions for a moment after a leader change.
         self.until("a session of the super-user", async || SuperUser::sign_in(&[address], &password).await.ok()).await
     }
 }
 
-/// A small ensemble.
+/// Returns the spec of a small ensemble.
 pub fn spec(members: u16) -> CreateSpec {
     CreateSpec {
         driver: Default::default(),

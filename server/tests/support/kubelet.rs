@@ -1,7 +1,7 @@
-//! Stands in for the scheduler, the volume provisioner and the kubelet of one namespace, on the control plane without a node.
+//! Fakes the scheduler, the volume provisioner and the kubelet for one namespace, on a control plane that has no node.
 //!
-//! The real StatefulSet controller creates the pods. This binds each one, runs its server as a process and reports its status. It doesn't
-//! read the pod's command, and offers no logs, `exec` or port-forward: tests of those belong in `tests/cluster`.
+//! The real StatefulSet controller creates the pods. This module binds each one, runs its server as a process and reports its status. It
+//! doesn't read the pod's command, and offers no logs, `exec` or port-forward: tests of those belong in `tests/cluster`.
 
 use std::{
     collections::{BTreeMap, HashMap, hash_map::Entry},
@@ -44,7 +44,7 @@ pub struct Kubelet {
 }
 
 impl Kubelet {
-    /// Starts one, unless the tests run on a node that has a real kubelet.
+    /// Starts a fake kubelet, unless the tests run on a node that has a real one.
     ///
     /// Servers get the files of their pod's ConfigMap. `zoo_cfg` is for pods without one, whose image would write that file.
     pub fn start_if_needed(namespace: &str, zoo_cfg: Option<String>) -> Option<Self> {
@@ -53,7 +53,7 @@ impl Kubelet {
         }
         let (namespace, stop) = (namespace.to_owned(), CancellationToken::new());
         let stopped = stop.clone();
-        // A runtime of its own, because the test's may be blocked or gone when the pods have to be removed.
+        // Use a separate runtime, because the test's may be blocked or gone when the pods have to be removed.
         let thread = thread::spawn(move || {
             tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
                 let runner = PodRunner { client: members::kube().await, ensemble: LoopbackEnsemble::new(&namespace), namespace, zoo_cfg };
@@ -157,7 +157,7 @@ impl PodRunner {
         }
     }
 
-    /// Removes a terminating pod. That fails without harm if it is gone or replaced already.
+    /// Removes a terminating pod. Errors are ignored, because it may already be gone or replaced.
     async fn confirm_deletion(&self, pod: &Pod) {
         let now = DeleteParams::default().grace_period(0).preconditions(Preconditions { uid: pod.uid(), resource_version: None });
         drop(self.pods().delete(&pod.name_any(), &now).await);

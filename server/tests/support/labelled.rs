@@ -1,4 +1,4 @@
-//! A label that a node of the test node's cluster has for a while, so that pods can ask for it. Others' tests ask for nothing of the kind.
+//! A temporary node label for tests of node selectors. Pods of other tests don't select it.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::ensemble::TestEnsemble;
 
-/// What keeps a deleted pod's name taken until somebody takes it off.
+/// Keeps a deleted pod's name in use until the test removes the finalizer.
 const HOLD: &str = "example.org/hold";
 
 /// Gives a node the label `key=yes`.
@@ -19,8 +19,9 @@ pub async fn label(ensemble: &TestEnsemble, key: &str) {
     relabel(ensemble, key, json!("yes")).await;
 }
 
-/// Takes it away once the first pod is being replaced, and before anything is made in its place: whoever looked at nodes before found one, and the
-/// new pod finds none.
+/// Removes the label after the first pod is deleted and before its replacement is created.
+///
+/// Earlier checks have therefore found a matching node, but the new pod can't be scheduled.
 pub async fn lost_under_way(ensemble: &TestEnsemble, key: &str) {
     for pod in ensemble.pods().list(&ListParams::default()).await.unwrap().items {
         hold(ensemble, &pod.metadata.name.unwrap(), json!([HOLD])).await;

@@ -19,7 +19,7 @@ const MAX_SERVERS: u8 = 8;
 /// A server's configuration as its pod would see it: data in `/data`, files in `/conf`, clients on port 2181.
 pub struct ServerConfig {
     pub version: String,
-    /// `zoo.cfg` and the files beside it, by name.
+    /// `zoo.cfg` and the other configuration files, by name.
     pub files: BTreeMap<String, String>,
     pub jvm_flags: Vec<String>,
 }
@@ -50,7 +50,7 @@ impl LoopbackEnsemble {
         Ipv4Addr::from_bits(self.first_address.to_bits() + u32::from(ordinal))
     }
 
-    /// Starts a server, on the data that an earlier server of that ordinal left.
+    /// Starts a server, reusing the data of any earlier server with this ordinal.
     pub fn start(&self, ordinal: u8, config: &ServerConfig) -> Server {
         let folder = folder(&self.namespace).join(format!("zk-{ordinal}"));
         self.write_files(&folder, ordinal, config);
@@ -109,7 +109,7 @@ impl LoopbackEnsemble {
     }
 }
 
-/// Returns the mount that a pod on loopback needs beside `/data`.
+/// Returns the mount that a pod on loopback needs in addition to `/data`.
 ///
 /// A server reports the real path of its data. If no volume is mounted there, Menagerie rightly refuses to restart it.
 pub fn data_mount(namespace: &str) -> Option<Value> {

@@ -1,4 +1,4 @@
-//! Ensembles that this panel makes, as small as they can be.
+//! Creates minimal ensembles through Menagerie.
 
 use menagerie_model::{
     EnsembleName,
@@ -10,7 +10,7 @@ use menagerie_service::Services;
 
 use super::operations::{admin, confirmed, ended, until};
 
-/// The smallest ensemble of our own making.
+/// Returns the create form for a minimal StatefulSet ensemble.
 pub fn form(name: &EnsembleName, members: u16) -> CreateForm {
     CreateForm {
         driver: "stateful_set".into(),
@@ -29,13 +29,13 @@ pub fn form(name: &EnsembleName, members: u16) -> CreateForm {
     }
 }
 
-/// Reviews the form, confirms what was reviewed, and waits for the end.
+/// Creates a minimal ensemble and waits for the operation to finish.
 pub async fn create(services: &Services, name: &EnsembleName, members: u16) -> Operation {
     let form = form(name, members);
     make(services, &form, "StatefulSet").await
 }
 
-/// The same for any form; `kind` is of the object that has to be among what is written.
+/// Reviews a form, confirms its plan and waits for the operation to finish. The plan must write an object of this `kind`.
 pub async fn make(services: &Services, form: &CreateForm, kind: &str) -> Operation {
     let knows = async || {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;

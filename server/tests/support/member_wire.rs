@@ -1,4 +1,4 @@
-//! Faults at the wire to a member: a small TCP proxy before a real server that passes everything on, slowly, not at all, or cuts the line.
+//! A TCP proxy in front of a real server that injects network faults: it delays traffic, holds it back or closes connections.
 
 use std::{
     net::SocketAddr,
@@ -20,22 +20,22 @@ use tokio::{
     time::sleep,
 };
 
-/// What the wire does.
+/// The proxy's behaviour.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Mode {
-    /// Passes on.
+    /// Forwards everything.
     Whole,
-    /// Passes on a few bytes at a time, each after so long.
+    /// Forwards a few bytes at a time, each chunk after this delay.
     Slow(Duration),
-    /// Takes connections and says nothing.
+    /// Accepts connections but forwards nothing.
     Hang,
-    /// Passes on what is asked, and no answer.
+    /// Forwards requests but holds back responses.
     Unanswered,
-    /// Ends connections, and takes new ones only to end them.
+    /// Closes open connections, and new ones as soon as they are accepted.
     Cut,
 }
 
-/// The wire to one server.
+/// A proxy for one server.
 pub struct Wire {
     pub address: SocketAddr,
     mode: watch::Sender<Mode>,
@@ -48,16 +48,16 @@ struct Counts {
     open: AtomicUsize,
     most: AtomicUsize,
     all: AtomicUsize,
-    /// So many of all were forgotten.
+    /// Connections with an index below this are blackholed.
     forgotten: AtomicUsize,
     closing: Notify,
 }
 
-/// One connection: which of all it is.
+/// A connection, identified by its index in order of arrival.
 struct Line(Arc<Counts>, usize);
 
 impl Line {
-    /// For ever, where the connection is forgotten: neither side hears anything more, not even that the other one left.
+    /// Never returns if the connection is blackholed. Neither side receives anything more, not even the other's close.
     async fn is_known(&self) {
         if self.1 < self.0.forgotten.load(Ordering::SeqCst) {
             std::future::pending::<()>().await;
@@ -66,7 +66,7 @@ impl Line {
 }
 
 impl Wire {
-    /// A wire to `server` that listens on `at` (port 0: any).
+    /// Starts a proxy for `server` on the address `listen`. Port 0 picks a free port.
     pub async fn to(server: SocketAddr, at: SocketAddr) -> Self {
         let listener = TcpListener::bind(at).await.unwrap();
         let address = listener.local_addr().unwrap();
@@ -88,12 +88,12 @@ impl Wire {
         Self { address, mode, counts, accepting }
     }
 
-    /// Connections so far, and how many were open at once at most.
+    /// Returns the total number of connections, and the peak number of concurrent ones.
     pub fn connections(&self) -> (usize, usize) {
         (self.counts.all.load(Ordering::SeqCst), self.counts.most.load(Ordering::SeqCst))
     }
 
-    /// A wire to `server` on any port of the loopback.
+    /// Starts a proxy for `server` on a free loopback port.
     pub async fn before(server: SocketAddr) -> Self {
         Self::to(server, SocketAddr::from(([127, 0, 0, 1], 0))).await
     }
@@ -107,7 +107,7 @@ impl Wire {
         self.counts.closing.notify_waiters();
     }
 
-    /// Says nothing more on the connections that are open, as a gateway does that lost them. New ones work.
+    /// Silently drops all traffic on the open connections, like a gateway that has lost their state. New ones work.
     pub fn forgets(&self) {
         self.counts.forgotten.store(self.counts.all.load(Ordering::SeqCst), Ordering::SeqCst);
     }

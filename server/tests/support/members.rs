@@ -1,4 +1,4 @@
-//! Real members: a StatefulSet in a namespace of its own, with the super-user's password `secret`.
+//! A real ensemble: a StatefulSet in its own namespace. The super-user's password is `secret`.
 
 use std::{fs, net::SocketAddr, time::Duration};
 
@@ -26,7 +26,7 @@ use super::{
 
 const LIMIT: Duration = Duration::from_secs(2);
 
-/// The default of the image, in ticks of two seconds.
+/// The image's default, in ticks of two seconds.
 const IMAGE_SYNC_LIMIT: u8 = 2;
 /// On a busy machine a follower can lag for more than four seconds, and an election would fail every test that is running.
 const SHARED_SYNC_LIMIT: u8 = 15;
@@ -41,14 +41,14 @@ pub struct Members {
     kubelet: Option<Kubelet>,
 }
 
-/// A client of the test node.
+/// Returns a Kubernetes client for the test cluster.
 pub async fn kube() -> Client {
     let _ = rustls::crypto::ring::default_provider().install_default();
     let config = Kubeconfig::read_from(kubeconfig()).unwrap();
     Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
 }
 
-/// Deletes a namespace from `drop`, where the test's own runtime may be ending.
+/// Deletes a namespace from `drop`, where the test's runtime may be shutting down.
 pub fn delete_namespace_blocking(namespace: &str) {
     let delete = async { Api::<Namespace>::all(kube().await).delete(namespace, &DeleteParams::default()).await };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
@@ -56,7 +56,7 @@ pub fn delete_namespace_blocking(namespace: &str) {
 }
 
 impl Members {
-    /// Starts that many members and waits until all of them serve.
+    /// Starts `count` members and waits until all are serving.
     pub async fn start(name: &str, count: u16, version: &str) -> Self {
         Self::with_sync_limit(name, count, version, IMAGE_SYNC_LIMIT).await
     }
@@ -80,7 +80,7 @@ impl Members {
         Self { namespace, addresses, kubelet }
     }
 
-    /// Three members that all tests share, in all processes. The first test to ask starts them, and nobody stops them.
+    /// Returns the three-member ensemble that all test processes share. The first caller starts it, and no test stops it.
     pub async fn shared() -> &'static Self {
         static SHARED: tokio::sync::OnceCell<Members> = tokio::sync::OnceCell::const_new();
         SHARED.get_or_init(Self::find_or_start_shared).await
@@ -102,14 +102,14 @@ impl Members {
         ClusterConfig { namespace: Some(self.namespace.clone()), ..test_cluster() }
     }
 
-    /// Takes them away.
+    /// Deletes the ensemble.
     pub async fn end(self) {
         if self.kubelet.is_none() {
             let _ = Api::<Namespace>::all(kube().await).delete(&self.namespace, &DeleteParams::default()).await;
         }
     }
 
-    /// Each member's answer to `srvr`.
+    /// Returns each member's response to `srvr`.
     pub async fn answers(&self) -> Vec<Answer> {
         let mut answers = Vec::new();
         for address in &self.addresses {
@@ -119,12 +119,12 @@ impl Members {
     }
 }
 
-/// The way to a session that outlasts the late answers of a busy machine.
+/// Returns a connector whose session timeout is long enough for a busy machine.
 pub fn connector() -> zookeeper_client::Connector {
     zookeeper_client::Client::connector().with_session_timeout(Duration::from_secs(60))
 }
 
-/// A member's answer to `srvr`.
+/// Returns a member's response to `srvr`.
 pub async fn srvr(address: SocketAddr) -> Answer {
     let stream = match tokio::time::timeout(LIMIT, TcpStream::connect(address)).await {
         Ok(Ok(stream)) => stream,
@@ -168,7 +168,7 @@ fn server_lines(namespace: &str, count: u16) -> Vec<String> {
     (0..count).map(|n| format!("server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181", n + 1)).collect()
 }
 
-/// Returns what the image's entrypoint makes of the variables in `stateful_set`.
+/// Returns the `zoo.cfg` that the image's entrypoint generates from the variables in `stateful_set`.
 fn zoo_cfg(namespace: &str, count: u16, sync_limit: u8) -> String {
     format!(
         "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit={sync_limit}\nmaxClientCnxns=60\n\

@@ -1,4 +1,4 @@
-//! Helpers that both test programs, `it` and `cluster`, compile.
+//! Helpers shared by the two test binaries, `it` and `cluster`.
 
 #![expect(dead_code, reason = "each test program uses only a part")]
 

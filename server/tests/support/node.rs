@@ -1,10 +1,10 @@
-//! The test node from below Kubernetes: what is done on the machine that the pods run on.
+//! Runs commands and injects network faults on the machine that hosts the test pods.
 
 use std::process::{Command, Output};
 
 use super::environment::repository;
 
-/// A command of `end2end/local/node.sh`; the node's name comes after the verb.
+/// Builds a call of `end2end/local/node.sh` with this subcommand and the node's name.
 pub fn script(verb: &str) -> Command {
     let name = std::env::var_os("MENAGERIE_TEST_NODE").expect("MENAGERIE_TEST_NODE is not set: run this test with `make test-cluster`");
     let mut command = Command::new(repository("end2end/local/node.sh"));
@@ -17,7 +17,7 @@ pub fn exec(namespace: &str, pod: &str, bash: &str) -> Output {
     script("kubectl").args(["-n", namespace, "exec", pod, "--", "bash", "-c", bash]).output().unwrap()
 }
 
-/// The pods of a namespace with the end of what their containers said: why a member did not serve is gone with its namespace.
+/// Returns a namespace's pod list and log tails. Once the namespace is deleted, nothing else shows why a member wasn't serving.
 pub fn last_words(namespace: &str) -> String {
     let kubectl = |arguments: &[&str]| {
         let output = script("kubectl").args(["-n", namespace]).args(arguments).output().unwrap();
@@ -27,7 +27,7 @@ pub fn last_words(namespace: &str) -> String {
     kubectl(&["get", "pods", "--output", "wide"]) + &kubectl(&logs)
 }
 
-/// A pod that reaches no port of that number: every try is refused on the node's bridge. Ends when it is dropped.
+/// A rule on the node's bridge that rejects a pod's outgoing connections to a port. It is removed when dropped.
 pub struct Refused(#[expect(dead_code, reason = "it counts by being there")] Rule);
 
 impl Refused {
@@ -36,8 +36,9 @@ impl Refused {
     }
 }
 
-/// A pod whose answers from that port are lost on their way. What is asked gets through, and TCP sends the answers again, so that they come late.
-/// Ends when it is dropped.
+/// A rule that discards the packets that a pod sends from a port. It is removed when dropped.
+///
+/// Requests still arrive, and TCP retransmits the responses, so they arrive late.
 pub struct Unanswered(#[expect(dead_code, reason = "it counts by being there")] Rule);
 
 impl Unanswered {
@@ -46,7 +47,7 @@ impl Unanswered {
     }
 }
 
-/// What the node's bridge does to some packets.
+/// An iptables rule for the node's bridge.
 struct Rule(Vec<String>);
 
 impl Rule {
@@ -63,7 +64,7 @@ impl Rule {
 }
 
 impl Drop for Rule {
-    /// A rule that stayed would cut off whichever pod gets the address next.
+    /// Removes the rule, which would otherwise cut off the next pod that gets this address.
     fn drop(&mut self) {
         let output = self.iptables("-D");
         assert!(output.status.success() || std::thread::panicking(), "{output:?}");

@@ -1,4 +1,4 @@
-//! Asking a panel's services for operations as its administrator, and following them to their end.
+//! Requests operations as the administrator and waits for them to finish.
 
 use std::time::Duration;
 
@@ -13,16 +13,16 @@ use menagerie_service::Services;
 
 use super::actor;
 
-/// How many times as long is waited as things take on a machine that does little else. Here whole ensembles start beside each other on few cores,
-/// and what hangs is found all the same.
+/// Multiplier for timeouts, which callers give for an idle machine. Tests start several ensembles at once on few cores, and a longer
+/// timeout still detects a hang.
 const PATIENCE: u64 = 2;
 
-/// The administrator.
+/// Returns the administrator's request context.
 pub fn admin() -> OpContext {
     actor::admin("admin")
 }
 
-/// Looks ten times a second for what takes at most this many seconds on a machine that does little else.
+/// Polls every 100 ms until the condition holds. `seconds` is the timeout for an idle machine.
 pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> bool) {
     let seconds = seconds * PATIENCE;
     for _ in 0..seconds * 10 {
@@ -34,13 +34,13 @@ pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> boo
     panic!("gave up waiting until {what} after {seconds} s");
 }
 
-/// Waits until the ensemble is known and every voter serves.
+/// Waits until the ensemble is discovered and every voter is serving.
 pub async fn serves(services: &Services, name: &EnsembleName) {
     let health = || services.present.board.find(name).map(|row| row.status.health);
     until(&format!("{name} serves"), 90, async || health() == Some(Health::Serves)).await;
 }
 
-/// The plan of an intent, waited for until nothing blocks it.
+/// Plans an intent repeatedly until nothing blocks it, and returns that plan.
 pub async fn planned(services: &Services, name: &EnsembleName, intent: &Intent) -> Plan {
     for _ in 0..300 * PATIENCE {
         let plan = services.plan(&admin(), name, intent).await.expect("a plan");
@@ -52,17 +52,17 @@ pub async fn planned(services: &Services, name: &EnsembleName, intent: &Intent) 
     panic!("still blocked: {:?}", services.plan(&admin(), name, intent).await.map(|plan| plan.guards));
 }
 
-/// How often somebody reads a plan again that changed before it was confirmed.
 const READINGS: usize = 5;
 
-/// Plans and confirms.
+/// Plans an intent and confirms the plan.
 pub async fn ask(services: &Services, name: &EnsembleName, intent: Intent) -> Result<OperationId, AppError> {
     let confirm = async |plan: Plan| services.request(&admin(), name, intent.clone(), "a test wants it", Some(&plan.fingerprint)).await;
     confirmed(async || planned(services, name, &intent).await, confirm).await
 }
 
-/// Reads a plan and confirms it. Where something changed in between, or speaks against it for a moment, it is read again, as people do, and what that was is
-/// shown.
+/// Gets a plan and confirms it.
+///
+/// If the plan has become outdated or is briefly blocked, plans again as a user would, and prints both versions.
 pub async fn confirmed(
     read: impl AsyncFn() -> Plan,
     confirm: impl AsyncFn(Plan) -> menagerie_core::error::Result<OperationId>,
@@ -79,26 +79,25 @@ pub async fn confirmed(
     confirm(plan).await.map_err(|error| error.kind)
 }
 
-/// What was confirmed of a plan, for a test whose plan was outdated.
+/// Returns the fingerprinted part of a plan as JSON, to show why a plan was outdated.
 pub fn essence(plan: &Plan) -> String {
     serde_json::to_string(&plan.essence()).expect("JSON")
 }
 
-/// The operation as recorded.
 pub async fn read(services: &Services, id: &OperationId) -> Operation {
     services.get_operation(&admin(), id).await.expect("the operation").operation
 }
 
-/// Waits for the operation's end, and shows its story when it is not the expected one.
+/// Waits for the operation to finish, whatever its result.
 pub async fn ended(services: &Services, id: &OperationId, seconds: u64) -> Operation {
     let operation = until_state(services, id, seconds, |operation| !operation.row.state.open()).await;
-    // Plans and pages look into memory, which hears of the end a moment later.
+    // Plans and pages read the in-memory state, which is updated a moment later.
     let is_open = || services.open_operations.borrow().as_ref().is_some_and(|open| open.values().any(|row| row.id == *id));
     until("the end is known in memory", 20, async || !is_open()).await;
     operation
 }
 
-/// Waits for a state: for the seconds that it takes at most on a machine that does little else.
+/// Waits until the operation meets the condition. `seconds` is the timeout for an idle machine; the panic message lists the steps.
 pub async fn until_state(services: &Services, id: &OperationId, seconds: u64, holds: impl Fn(&Operation) -> bool) -> Operation {
     let seconds = seconds * PATIENCE;
     for _ in 0..seconds * 5 {
@@ -111,7 +110,7 @@ pub async fn until_state(services: &Services, id: &OperationId, seconds: u64, ho
     panic!("gave up after {seconds} s\n{}", story(&read(services, id).await));
 }
 
-/// Changes the size of an ensemble and waits until its members say so.
+/// Scales an ensemble and asserts that its members report the new size.
 pub async fn scaled(services: &Services, name: &EnsembleName, to: u16) {
     let id = ask(services, name, Intent::Scale { to }).await.expect("nothing speaks against it");
     let operation = ended(services, &id, 300).await;
@@ -120,7 +119,7 @@ pub async fn scaled(services: &Services, name: &EnsembleName, to: u16) {
     assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (to, to, to), "{}", story(&operation));
 }
 
-/// What happened, step by step, for a failing test and for the closing note.
+/// Formats an operation's steps and checks for test output.
 pub fn story(operation: &Operation) -> String {
     let mut lines = vec![format!(
         "{:?} {:?} {:?}, longest without leader {:?} ms, {} elections",
@@ -139,7 +138,7 @@ pub fn story(operation: &Operation) -> String {
     lines.join("\n")
 }
 
-/// Asserts that it succeeded, every step done.
+/// Asserts that the operation succeeded and that every step is done.
 pub fn succeeded(operation: &Operation) {
     let all_done = operation.steps.iter().all(|record| record.state == StepState::Done);
     assert!(operation.row.state == OperationState::Succeeded && all_done, "{}", story(operation));

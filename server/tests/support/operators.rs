@@ -1,4 +1,4 @@
-//! Namespaces with a MiddlewareOperator of their own, and what lives by it or beside it.
+//! Namespaces for tests of a `MiddlewareOperator`, with objects that it does and doesn't manage.
 
 use k8s_openapi::api::{apps::v1::Deployment, core::v1::Namespace};
 use kube::{
@@ -17,7 +17,7 @@ pub struct Place {
     tag: u32,
 }
 
-/// Objects of a kind of the platform.
+/// Returns the API for an OpenSaola kind.
 pub async fn objects(kind: &str, namespace: &str) -> Api<DynamicObject> {
     of("middleware.cn", "v1", kind, namespace).await
 }
@@ -36,17 +36,17 @@ impl Place {
         Self { namespace, tag }
     }
 
-    /// A name that no other test has.
+    /// Returns a name that is unique to this test.
     pub fn name(&self, about: &str) -> String {
         format!("zk-{about}-{:08x}", self.tag)
     }
 
-    /// Whether the panel has read the namespace.
+    /// Returns whether the server has discovered the namespace.
     pub async fn is_known(&self, panel: &TestPanel) -> bool {
         panel.get("/packages/test/operator").await.text().await.unwrap().contains(&self.namespace)
     }
 
-    /// A `Middleware` of which the platform makes nothing, as it names no package.
+    /// Creates a `Middleware` that names no package, so OpenSaola creates nothing for it.
     pub async fn declare_middleware(&self) {
         let labels = json!({"middleware.cn/component": "ZooKeeper"});
         let object =
@@ -59,7 +59,7 @@ impl Place {
         objects("Middleware", &self.namespace).await.delete("zk", &DeleteParams::default()).await.unwrap();
     }
 
-    /// A `ZookeeperCluster` without a `Middleware`. Nobody has its image.
+    /// Creates a `ZookeeperCluster` without a `Middleware`. Its image doesn't exist.
     pub async fn declare_stranger(&self) {
         let spec = json!({"replicas": 1, "image": {"repository": "docker.io/local/nobody", "tag": "0"}, "storageType": "ephemeral"});
         let object =
@@ -76,7 +76,7 @@ impl Place {
         of("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster", &self.namespace).await
     }
 
-    /// What the operator's pods are told to watch.
+    /// Returns the `WATCH_NAMESPACE` of the operator's Deployment.
     pub async fn watched_by(&self, operator: &str) -> Option<String> {
         let deployment = Api::<Deployment>::namespaced(members::kube().await, &self.namespace).get(operator).await.unwrap();
         let containers = deployment.spec?.template.spec?.containers;
@@ -89,7 +89,7 @@ impl Place {
     }
 }
 
-/// The definition as the operator of that package wrote it: an upgrade elsewhere has put its own label there.
+/// Labels the CRD with this package again, because an operator upgrade elsewhere overwrites the label.
 pub async fn relabel_definition(package: &str) {
     let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("apiextensions.k8s.io", "v1", "CustomResourceDefinition"));
     let api: Api<DynamicObject> = Api::all_with(members::kube().await, &resource);

@@ -1,4 +1,4 @@
-//! Packages of the platform, made in the test: the example package with another version, and what somebody beside the panel would publish.
+//! Builds OpenSaola packages from the example package, and publishes them without going through Menagerie.
 
 use std::{
     collections::BTreeMap,
@@ -18,15 +18,15 @@ use serde_json::json;
 
 use super::{environment, members, panel::PACKAGES};
 
-/// Waits for the platform of the test node. A cluster has one enabled package, so tests that change or use it take turns.
+/// Locks the test node's OpenSaola. A cluster has one enabled package, so tests that change or use it must take turns.
 pub async fn platform() -> fs::File {
     environment::lock("platform").await
 }
 
-/// The files of a package.
+/// The contents of a package's files, by path.
 pub type Files = BTreeMap<String, String>;
 
-/// The example package as that version.
+/// Returns the example package with this version.
 pub fn example(version: &str) -> Files {
     let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/stand-in/package");
     let read = |path: PathBuf| fs::read_to_string(path).unwrap();
@@ -52,14 +52,14 @@ fn tar(root: &str, files: &Files) -> Vec<u8> {
     tar.into_inner().unwrap()
 }
 
-/// An archive as people pack it.
+/// Packs the files as a user would for an upload.
 pub fn tar_gz(files: &Files) -> Vec<u8> {
     let mut packed = GzEncoder::new(Vec::new(), Compression::default());
     packed.write_all(&tar("package", files)).unwrap();
     packed.finish().unwrap()
 }
 
-/// Publishes without any check, as the platform's own command does.
+/// Publishes a package without validation, as OpenSaola's CLI does. Returns its name.
 pub async fn publish_unchecked(version: &str, files: &Files) -> String {
     let name = format!("zookeeper-{version}");
     let labels = json!({"middleware.cn/project": "opensaola", "middleware.cn/component": "ZooKeeper", "middleware.cn/packageversion": version,
@@ -74,14 +74,14 @@ pub async fn publish_unchecked(version: &str, files: &Files) -> String {
     name
 }
 
-/// Writes an annotation on a package's Secret beside the panel. The platform then looks at it again, as it does at each of its starts.
+/// Annotates a package's Secret directly. OpenSaola then reconciles it again, as it does at every start.
 pub async fn annotate(package: &str, annotation: &str) {
     let change = json!({"metadata": {"annotations": {annotation: "true"}}});
     let secrets = Api::<Secret>::namespaced(members::kube().await, PACKAGES);
     secrets.patch(package, &PatchParams::default(), &Patch::Merge(change)).await.unwrap();
 }
 
-/// A form with a file, as a browser sends it.
+/// Encodes a file upload form as a browser does. Returns the content type and the body.
 pub fn multipart(fields: &[(&str, &[u8])]) -> (String, Vec<u8>) {
     const BOUNDARY: &str = "----menagerie-test";
     let mut body = Vec::new();
@@ -95,7 +95,7 @@ pub fn multipart(fields: &[(&str, &[u8])]) -> (String, Vec<u8>) {
     (format!("multipart/form-data; boundary={BOUNDARY}"), body)
 }
 
-/// Asks the platform for an action on an ensemble that is not there.
+/// Creates a `MiddlewareAction` for a nonexistent ensemble, and returns its name.
 pub async fn act(package: &str) -> String {
     let name = format!("restart-{:08x}", rand::random::<u32>());
     let version = package.trim_start_matches("zookeeper-");
@@ -110,7 +110,7 @@ pub async fn act(package: &str) -> String {
     name
 }
 
-/// Takes an action away, as the platform does ten minutes after its end.
+/// Deletes an action, as OpenSaola does ten minutes after it has finished.
 pub async fn collect(action: &str) {
     actions().await.delete(action, &DeleteParams::default()).await.unwrap();
 }

@@ -1,4 +1,4 @@
-//! A whole panel in this process, on a port of its own, with a browser-like client.
+//! A complete in-process server on its own port, with a browser-like client.
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
@@ -17,10 +17,10 @@ use super::{kube, members::Members, postgres::TestDatabase};
 
 pub const PASSWORD: &str = "correct horse battery staple";
 
-/// Where packages of the platform are on the test node.
+/// The namespace of OpenSaola's packages in the test cluster.
 pub const PACKAGES: &str = "middleware-operator";
 
-/// A running panel; it stops when dropped.
+/// A running server. It stops when dropped.
 pub struct TestPanel {
     pub panel: Panel,
     pub url: String,
@@ -35,13 +35,14 @@ impl Drop for TestPanel {
     }
 }
 
-/// A client whose test fails, and names the address, where an answer or the next part of one stays away: streams say something every 15 s.
+/// Returns a client builder with a read timeout, so that a stalled response fails the test and names the URL. Streams send something every
+/// 15 s.
 pub fn patient() -> ClientBuilder {
-    // No server of a test has a public certificate, and reading the system's roots is slow.
+    // No test server has a public certificate, and loading the system's roots is slow.
     Client::builder().read_timeout(Duration::from_secs(90)).tls_built_in_root_certs(false)
 }
 
-/// The cluster of the test node, as the panel may see it.
+/// Returns the test cluster, accessed with Menagerie's service account.
 pub fn test_cluster() -> ClusterConfig {
     ClusterConfig {
         name: "test".into(),
@@ -58,7 +59,7 @@ pub fn empty_namespace() -> ClusterConfig {
     ClusterConfig { namespace: Some("default".into()), ..test_cluster() }
 }
 
-/// A configuration for tests: short waits, everything else as shipped.
+/// Returns a configuration for tests, with short waits.
 pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
     Config {
         listen: SocketAddr::from(([127, 0, 0, 1], 0)),
@@ -92,12 +93,14 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
     }
 }
 
-/// A panel on the test node with its administrator signed in.
+/// Starts a server for the test cluster and signs in as its administrator.
 pub async fn signed_in() -> (TestPanel, TestDatabase) {
     signed_in_to(test_cluster()).await
 }
 
-/// The same for a part of the cluster. Prefer it: a server that watches all namespaces also polls the ensembles of every other test.
+/// Starts a server for this cluster configuration and signs in as its administrator.
+///
+/// Prefer this, with a namespace, to [`signed_in`]: a server that watches all namespaces also polls the ensembles of every other test.
 pub async fn signed_in_to(cluster: ClusterConfig) -> (TestPanel, TestDatabase) {
     let database = TestDatabase::new().await;
     database.store.ensure_first_admin("admin", &cheap_password_hash(), Clock.now()).await.expect("an administrator");
@@ -106,27 +109,28 @@ pub async fn signed_in_to(cluster: ClusterConfig) -> (TestPanel, TestDatabase) {
     (panel, database)
 }
 
-/// Hashes [`PASSWORD`] at the lowest cost, which a sign-in reads from the hash. Tests that call [`TestPanel::start`] get the server's own.
+/// Hashes [`PASSWORD`] at the lowest cost, which a sign-in reads from the hash. Tests that call [`TestServer::start`] directly get the
+/// production cost.
 fn cheap_password_hash() -> String {
     let params = Params::new(Params::MIN_M_COST, Params::MIN_T_COST, Params::MIN_P_COST, None).expect("valid costs");
     let salt = SaltString::encode_b64(&[0; 16]).expect("a valid salt");
     Argon2::from(params).hash_password(PASSWORD.as_bytes(), &salt).expect("a hash").to_string()
 }
 
-/// The REST address of the shared ensemble, once the panel has heard it serve.
+/// Waits until the server sees the shared ensemble serving, and returns its REST path.
 pub async fn known(panel: &TestPanel) -> String {
     let shared = Members::shared().await;
-    // Its objects come before its members' first answers, and znodes are read only through a member that has answered.
+    // Its objects are discovered before its members first respond, and znodes are only read through a member that has responded.
     let serves = |status: &Arc<EnsembleStatus>| status.name.namespace == shared.namespace && status.leader.is_some();
     panel.until("an ensemble is known to serve", async || panel.panel.services.present.board.statuses().iter().any(serves)).await;
     format!("/ensembles/test/{}/zk", shared.namespace)
 }
 
 impl TestPanel {
-    /// Starts a panel and waits until it has read its clusters.
+    /// Starts a server and waits until it has synced its clusters.
     pub async fn start(config: Config) -> Self {
         let _ = rustls::crypto::ring::default_provider().install_default();
-        // Shown if the test fails. The first server of a process sets it up.
+        // The log is shown if the test fails. The first server of a process installs the subscriber.
         let _ = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).with_ansi(false).with_test_writer().try_init();
         let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
         let stalled = Duration::from_secs(config.limits.stalled_s.into());
@@ -146,12 +150,12 @@ impl TestPanel {
         started
     }
 
-    /// A GET with the client's cookies.
+    /// Sends a GET request with the client's cookies.
     pub async fn get(&self, path: &str) -> Response {
         self.client.get(format!("{}{path}", self.url)).send().await.expect("an answer")
     }
 
-    /// A form as our own page would send it.
+    /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
         self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin").form(form).send().await.expect("an answer")
     }
@@ -164,12 +168,12 @@ impl TestPanel {
         self.until("the first sign-in works", async || until().await.headers().get("location").is_some_and(|to| to == "/")).await;
     }
 
-    /// Where an answer leads.
+    /// Returns the `Location` header, or an empty string.
     pub fn leads_to(response: &Response) -> String {
         response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default().to_owned()
     }
 
-    /// Waits for something that comes by itself, at most a minute.
+    /// Polls until the condition holds, for at most a minute.
     pub async fn until(&self, what: &str, mut holds: impl AsyncFnMut() -> bool) {
         for _ in 0..600 {
             if holds().await {

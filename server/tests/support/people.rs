@@ -1,4 +1,4 @@
-//! People of a running panel: added by its administrator, signed in through its door, each with a client of their own.
+//! Signed-in users and API clients of a test server, each with its own HTTP client.
 
 use menagerie_model::access::{AccountForm, AccountId, PeopleQuery, Role};
 use reqwest::{Client, Method, RequestBuilder, Response, redirect::Policy};
@@ -9,14 +9,14 @@ use super::{
     panel::{TestPanel, patient},
 };
 
-/// Somebody who is signed in.
+/// A signed-in user.
 pub struct Somebody {
     pub id: AccountId,
     url: String,
     client: Client,
 }
 
-/// Adds somebody with one binding (`role`, `scope`; an empty role for none) and signs them in.
+/// Adds a user with one binding, or none if `role` is empty, and signs them in.
 pub async fn somebody(panel: &TestPanel, name: &str, role: &str, scope: &str) -> Somebody {
     let form = AccountForm { name: name.into(), kind: "person".into(), role: role.into(), scope: scope.into() };
     let (id, fresh) = panel.panel.services.add_account(&actor::admin("admin"), &form).await.unwrap();
@@ -27,14 +27,14 @@ pub async fn somebody(panel: &TestPanel, name: &str, role: &str, scope: &str) ->
     somebody
 }
 
-/// A program with a token: that role on that scope.
+/// A REST client with a token.
 pub struct Program {
     url: String,
     pub secret: String,
     client: Client,
 }
 
-/// Makes a token of the administrator's, limited to a role and a scope.
+/// Creates a token for the administrator, limited to a role and a scope, and returns a client for it.
 pub async fn program(panel: &TestPanel, role: &str, scope: &str) -> Program {
     if role == "editor" {
         edits(panel).await;
@@ -47,7 +47,7 @@ pub async fn program(panel: &TestPanel, role: &str, scope: &str) -> Program {
     Program::with(&panel.url, &secret.unwrap_or_else(|| panic!("no secret is shown: {status} {back} {page}")))
 }
 
-/// Lets the administrator change znodes: no other role gives that by itself.
+/// Lets the administrator change znodes, which no role but `editor` allows.
 pub async fn edits(panel: &TestPanel) {
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
     let people = services.list_people(&admin, &PeopleQuery { q: "admin".into(), ..PeopleQuery::default() }).await.unwrap();
@@ -58,41 +58,40 @@ pub async fn edits(panel: &TestPanel) {
 }
 
 impl Program {
-    /// A program that has that secret.
     pub fn with(url: &str, secret: &str) -> Self {
         Self { url: url.into(), secret: secret.into(), client: patient().build().expect("a client") }
     }
 
-    /// The same program, before another panel.
+    /// Returns a client with the same token for another server.
     pub fn at(&self, url: &str) -> Self {
         Self::with(url, &self.secret)
     }
 
-    /// A request with the token.
+    /// Builds an authenticated request for a path below `/api/v1`.
     pub fn ask(&self, method: &str, path: &str) -> RequestBuilder {
         let method = Method::from_bytes(method.as_bytes()).unwrap();
         self.client.request(method, format!("{}/api/v1{path}", self.url)).bearer_auth(&self.secret)
     }
 
-    /// Status and JSON of a GET.
+    /// Sends a GET request, and returns the status and the JSON body.
     pub async fn get(&self, path: &str) -> (u16, Value) {
         told(self.ask("GET", path).send().await.unwrap()).await
     }
 
-    /// Whether it may view anything. Fails if the token itself is refused.
+    /// Returns whether the token may view anything. Panics if the token itself is rejected.
     pub async fn can_view(&self) -> bool {
         let (status, me) = self.get("/me").await;
         assert_eq!(status, 200, "{me}");
         me["verbs"].as_array().unwrap().contains(&"view".into())
     }
 
-    /// Status and JSON of a POST.
+    /// Sends a POST request, and returns the status and the JSON body.
     pub async fn post(&self, path: &str, body: &Value) -> (u16, Value) {
         told(self.ask("POST", path).json(body).send().await.unwrap()).await
     }
 }
 
-/// Status and JSON of an answer; every refusal is a problem.
+/// Returns the status and the JSON body. Asserts that an error response is `application/problem+json`.
 pub async fn told(answer: Response) -> (u16, Value) {
     let status = answer.status().as_u16();
     let kind = answer.headers().get("content-type").map_or("", |kind| kind.to_str().unwrap()).to_owned();
@@ -102,17 +101,16 @@ pub async fn told(answer: Response) -> (u16, Value) {
 }
 
 impl Somebody {
-    /// A GET with their cookie.
+    /// Sends a GET request with the user's cookie.
     pub async fn get(&self, path: &str) -> Response {
         self.client.get(format!("{}{path}", self.url)).send().await.unwrap()
     }
 
-    /// A page's text.
     pub async fn read(&self, path: &str) -> String {
         self.get(path).await.text().await.unwrap()
     }
 
-    /// A form as our own page would send it.
+    /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
         let request = self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin");
         request.form(form).send().await.unwrap()

@@ -1,4 +1,4 @@
-//! PgBouncer before the Postgres of the tests, as Debian has it.
+//! Runs Debian's PgBouncer in front of the test Postgres.
 
 use std::{fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr};
 
@@ -10,7 +10,7 @@ use super::{
     process::{free, listens, unprivileged},
 };
 
-/// A running one; it is killed when dropped.
+/// A running PgBouncer. It is killed when dropped.
 pub struct Pooler {
     child: Child,
     address: SocketAddr,
@@ -19,7 +19,7 @@ pub struct Pooler {
 }
 
 impl Pooler {
-    /// Before that database, in `session` or `transaction` mode.
+    /// Starts PgBouncer for this database, in `session` or `transaction` mode.
     pub async fn start(url: &str, mode: &str) -> Self {
         let options = PgConnectOptions::from_str(url).unwrap();
         let (folder, address) = (tempfile::tempdir().unwrap(), free());
@@ -31,7 +31,7 @@ impl Pooler {
             address.port()
         );
         std::fs::write(&file, text).unwrap();
-        // It refuses to run as root.
+        // PgBouncer refuses to run as root, so another user must be able to read its configuration.
         std::fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
         let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap()).arg("--quiet").arg(&file).spawn().unwrap();
         let started = Self { child, address, database, _folder: folder };
@@ -39,7 +39,7 @@ impl Pooler {
         started
     }
 
-    /// The way to the database through it.
+    /// Returns the URL of the database through the pooler.
     pub fn url(&self) -> String {
         format!("postgres://menagerie@{}/{}", self.address, self.database)
     }

@@ -1,4 +1,4 @@
-//! A database for one test, dropped at its end. It belongs to an ordinary role, as in production.
+//! A database per test, dropped afterwards. It belongs to an ordinary role, as in production.
 
 use std::str::FromStr;
 
@@ -12,27 +12,27 @@ use sqlx::{
 
 use super::environment;
 
-/// Of `end2end/local/postgres.sh`.
+/// The role that `end2end/local/postgres.sh` creates.
 const OWNER: &str = "menagerie";
 const SUPERUSER: &str = "postgres";
 
-/// A migrated database of its own.
+/// A database for one test.
 pub struct TestDatabase {
     name: String,
     server: String,
     /// The store under test.
     pub store: Store,
-    /// A way around the store, for what a test must see or break: as the superuser.
+    /// A superuser pool, for tests that bypass the store to inspect or corrupt data.
     pub pool: PgPool,
 }
 
 impl TestDatabase {
-    /// An empty database, migrated.
+    /// Creates an empty database with all migrations applied.
     pub async fn new() -> Self {
         Self::copy_of(&migrated_template().await).await
     }
 
-    /// An empty database.
+    /// Creates a database with no migrations applied.
     pub async fn without_schema() -> Self {
         Self::copy_of("template1").await
     }
@@ -51,12 +51,11 @@ impl TestDatabase {
         Self { name, server, store, pool }
     }
 
-    /// Its URL, for its owner.
+    /// Returns the URL that connects as the database's owner.
     pub fn url(&self) -> String {
         with_database(&self.server, &self.name)
     }
 
-    /// Its URL, for somebody else.
     pub fn url_of(&self, role: &str) -> String {
         by(role, &self.url())
     }
@@ -65,7 +64,7 @@ impl TestDatabase {
 impl Drop for TestDatabase {
     fn drop(&mut self) {
         let (server, name) = (self.server.clone(), self.name.clone());
-        // A thread with a runtime of its own: the test's runtime may be going away.
+        // Use a separate thread and runtime, because the test's runtime may be shutting down.
         let dropped = std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
             runtime.block_on(async {
@@ -79,7 +78,7 @@ impl Drop for TestDatabase {
     }
 }
 
-/// Returns the name of a database that has all migrations and no connections. The first test to ask creates it.
+/// Returns the name of a database that has all migrations and no connections. The first caller creates it.
 async fn migrated_template() -> String {
     let migrations = sqlx::migrate!("../migrations");
     let digest = migrations.iter().fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum)).finalize();
@@ -88,7 +87,7 @@ async fn migrated_template() -> String {
     let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres answers");
     let found = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
     if found.is_none() {
-        // Only a complete one gets the name.
+        // Migrate under another name, so that the template never exists half-migrated.
         let draft = TestDatabase::without_schema().await;
         draft.store.migrate().await.expect("the migrations run on an empty database");
         // Otherwise each copy would set the hint bits of its catalogs again.
@@ -101,12 +100,12 @@ async fn migrated_template() -> String {
     template
 }
 
-/// The same database, another role.
+/// Replaces the role in a database URL.
 fn by(role: &str, url: &str) -> String {
     url.replace(&format!("user={OWNER}"), &format!("user={role}"))
 }
 
-/// The same server, another database.
+/// Replaces the database name in a URL.
 fn with_database(server: &str, name: &str) -> String {
     let (head, query) = server.split_once('?').map_or((server, String::new()), |(head, query)| (head, format!("?{query}")));
     let cut = head.rfind('/').expect("a database URL has a path");

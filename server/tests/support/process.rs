@@ -1,4 +1,4 @@
-//! The panel as a process of its own, as it runs in production, so that it can be killed as it can be there.
+//! Runs Menagerie as a separate process, as in production, so that tests can kill it.
 
 use std::{
     net::{SocketAddr, TcpListener},
@@ -19,12 +19,12 @@ use tempfile::TempDir;
 
 use super::environment::{kubeconfig, repository};
 
-/// An address on this machine that was free a moment ago.
+/// Returns a loopback address whose port was free a moment ago.
 pub fn free() -> SocketAddr {
     TcpListener::bind(("127.0.0.1", 0)).unwrap().local_addr().unwrap()
 }
 
-/// Waits until somebody listens there.
+/// Waits until the address accepts connections.
 pub async fn listens(address: SocketAddr) {
     for _ in 0..300 {
         if tokio::net::TcpStream::connect(address).await.is_ok() {
@@ -35,7 +35,7 @@ pub async fn listens(address: SocketAddr) {
     panic!("nobody listens on {address}");
 }
 
-/// Prepares a run of a program that refuses to run as root: as `nobody` if the tests do.
+/// Builds a command for a program that refuses to run as root. It runs as `nobody` if the tests run as root.
 pub fn unprivileged(program: &Path) -> Command {
     const NOBODY: u32 = 65_534;
     let mut command = Command::new(program);
@@ -53,12 +53,12 @@ pub struct PanelProcess {
 }
 
 impl PanelProcess {
-    /// Starts it on that database and cluster, with short leases and waits.
+    /// Starts a server for this database and cluster, with short leases and waits.
     pub fn start(database_url: &str, cluster: &ClusterConfig) -> Self {
         Self::start_among(database_url, cluster, &[])
     }
 
-    /// The same with more variables of the environment.
+    /// Starts a server like [`Self::start`], with extra environment variables.
     pub fn start_among(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
         let kubeconfig = cluster.kubeconfig.as_ref().unwrap().display();
         let namespace = cluster.namespace.as_ref().map(|name| format!("namespace = '{name}'\n")).unwrap_or_default();
@@ -71,7 +71,7 @@ impl PanelProcess {
         Self::start_program(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
     }
 
-    /// Starts any build with a configuration that makes it listen on that address.
+    /// Starts any Menagerie binary. `config` must make it listen on `listen`.
     pub fn start_program(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("menagerie.toml");
@@ -82,20 +82,20 @@ impl PanelProcess {
         Self { child, listen, _folder: folder }
     }
 
-    /// Where it listens, once it does.
+    /// Waits until the server is listening, and returns its address.
     pub async fn address(&self) -> SocketAddr {
         listens(self.listen).await;
         self.listen
     }
 
-    /// Memory that it holds, in kB.
+    /// Returns the resident set size in kB.
     pub fn resident_kb(&self) -> u64 {
         self.status_kb("VmRSS:")
     }
 
-    /// Does some work under a memory cap, and prints the most that the process added. If it passes the cap, the test fails and kills it.
+    /// Runs `work` and prints the peak growth of the process's memory. If that reaches `max_kb`, the test fails, which kills the process.
     pub async fn adding_at_most<T>(&self, max_kb: u64, what: &str, work: impl Future<Output = T>) -> T {
-        // Resets the peak to the present size.
+        // Resets the peak to the current size.
         std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
         let before = self.resident_kb();
         let mut work = pin!(work);
@@ -115,13 +115,13 @@ impl PanelProcess {
         status.lines().find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok()).unwrap()
     }
 
-    /// SIGTERM, and how it ended.
+    /// Sends SIGTERM and waits for the exit status.
     pub fn ask_to_stop(&mut self) -> std::process::ExitStatus {
         Command::new("kill").arg(self.child.id().to_string()).status().unwrap();
         self.child.wait().unwrap()
     }
 
-    /// `kill -9`, and waits until it is gone.
+    /// Sends SIGKILL and waits until the process has exited.
     pub fn kill(self) {
         drop(self);
     }
@@ -134,11 +134,11 @@ impl Drop for PanelProcess {
     }
 }
 
-/// A second API server on loopback, on port 6444, that cannot stream the first list of a watch; it is killed when dropped.
+/// A second API server, on loopback port 6444, that can't stream the initial list of a watch. It is killed when dropped.
 pub struct OlderApiServer(Child);
 
 impl OlderApiServer {
-    /// Starts it and waits until it is ready: until it has read the roles it refuses everybody.
+    /// Starts the API server and waits until it is ready. It rejects all requests until it has loaded the roles.
     pub async fn start() -> Self {
         let started = Self::spawn();
         let access = Config::from_custom_kubeconfig(over_port_6444(kubeconfig()), &KubeConfigOptions::default()).await.unwrap();
@@ -160,7 +160,7 @@ impl OlderApiServer {
     }
 }
 
-/// A kubeconfig that leads to the second API server.
+/// Reads a kubeconfig and points it at the second API server.
 pub fn over_port_6444(file: PathBuf) -> Kubeconfig {
     let mut access = Kubeconfig::read_from(file).unwrap();
     let cluster = access.clusters[0].cluster.as_mut().unwrap();

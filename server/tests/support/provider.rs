@@ -1,4 +1,4 @@
-//! A real OpenID Connect provider with one person, and a browser that signs in there.
+//! A real OpenID Connect provider with one user, and a browser that signs in to it.
 
 use std::{
     net::SocketAddr,
@@ -11,13 +11,13 @@ use serde_json::json;
 
 use super::{environment::program, panel::patient, process::free};
 
-/// The client's secret, and the person.
+/// The OIDC client secret.
 pub const SECRET: &str = "what only the panel and the provider know";
 pub const MEI: &str = "mei@acme.example";
 pub const PASSWORD: &str = "password";
 const HASH: &str = "$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W";
 
-/// dex, which forgets everybody and has new keys when it starts again.
+/// A dex process. A restart discards all its sessions and generates new keys.
 pub struct Provider {
     address: SocketAddr,
     panel: String,
@@ -25,7 +25,7 @@ pub struct Provider {
 }
 
 impl Provider {
-    /// Starts it for a panel.
+    /// Starts dex with a client for the Menagerie at this URL.
     pub async fn start(panel: &str) -> Self {
         let mut this = Self { address: free(), panel: panel.into(), child: None };
         this.again().await;
@@ -36,7 +36,6 @@ impl Provider {
         format!("http://{}", self.address)
     }
 
-    /// Stops it: nobody answers.
     pub fn stop(&mut self) {
         if let Some(mut child) = self.child.take() {
             drop(child.kill());
@@ -44,7 +43,7 @@ impl Provider {
         }
     }
 
-    /// Starts it once more at the same address.
+    /// Restarts dex at the same address.
     pub async fn again(&mut self) {
         self.stop();
         let config = json!({
@@ -80,7 +79,7 @@ impl Drop for Provider {
     }
 }
 
-/// Somebody's browser.
+/// An HTTP client that keeps cookies like a user's browser.
 pub struct Browser {
     client: Client,
     panel: String,
@@ -103,7 +102,7 @@ impl Browser {
         self.client.post(format!("{}{path}", self.panel)).header("sec-fetch-site", "same-origin").form(form).send().await.unwrap()
     }
 
-    /// Follows a redirect as long as it leads on within the provider, and answers where it leads back to, or the page that it ends at.
+    /// Follows redirects within the provider. Returns the Menagerie path that they lead back to, or else the URL and body of the last page.
     async fn follow(&self, mut answer: Response) -> Result<String, (String, String)> {
         loop {
             let url = answer.url().clone();
@@ -118,7 +117,7 @@ impl Browser {
         }
     }
 
-    /// Goes from the panel to the provider and types the password, where it is asked for. Answers the way back, which nobody has gone yet.
+    /// Starts a sign-in, and enters the password if the provider asks for it. Returns the callback path without visiting it.
     pub async fn way_back(&self, next: &str) -> String {
         let (url, page) = match self.follow(self.get(&format!("/login/company?next={next}")).await).await {
             Ok(back) => return back,
@@ -129,7 +128,7 @@ impl Browser {
         self.submit(&url, &page, &[("login", MEI), ("username", MEI), ("password", PASSWORD)]).await
     }
 
-    /// Submits the form of a provider's page, and returns the panel's path that it leads to.
+    /// Submits the form on a provider's page, and returns the Menagerie path that it redirects to.
     async fn submit(&self, url: &str, page: &str, fields: &[(&str, &str)]) -> String {
         let action = attribute_after(page, "action=\"").unwrap_or_else(|| panic!("{url} has no form: {page}"));
         let to = reqwest::Url::parse(url).unwrap().join(&action).unwrap();
@@ -137,17 +136,17 @@ impl Browser {
         self.follow(response).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
     }
 
-    /// Whether the provider has no session for this browser.
+    /// Returns whether the provider has no session for this browser.
     pub async fn is_asked_for_password(&self) -> bool {
         self.follow(self.get("/login/company").await).await.is_err_and(|(_, page)| page.contains("name=\"password\""))
     }
 
-    /// Follows the redirect to the provider's sign-out, and returns the panel's path that it ends at.
+    /// Follows the redirect to the provider's sign-out, and returns the Menagerie path that it ends at.
     pub async fn finish_sign_out(&self, redirect: Response) -> String {
         self.follow(redirect).await.unwrap_or_else(|(url, page)| panic!("{url}: {page}"))
     }
 
-    /// The whole way; answers where it ends.
+    /// Completes a sign-in and returns the target of the final redirect.
     pub async fn sign_in(&self, next: &str) -> String {
         let back = self.way_back(next).await;
         super::panel::TestPanel::leads_to(&self.get(&back).await)

@@ -1,4 +1,4 @@
-//! The proxy of somebody's network: it leads wherever `CONNECT` names, and remembers where that was.
+//! An HTTP `CONNECT` proxy that records the target of each tunnel.
 
 use std::{
     net::SocketAddr,
@@ -16,7 +16,7 @@ pub struct Proxy {
 }
 
 impl Proxy {
-    /// It goes with the test's runtime.
+    /// Starts the proxy. It stops with the test's runtime.
     pub async fn start() -> Self {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let (address, asked) = (listener.local_addr().unwrap(), Arc::<Mutex<Vec<String>>>::default());
@@ -29,7 +29,7 @@ impl Proxy {
         Self { address, asked }
     }
 
-    /// Where it was asked to lead.
+    /// Returns the targets requested so far.
     pub fn asked(&self) -> Vec<String> {
         self.asked.lock().unwrap().clone()
     }

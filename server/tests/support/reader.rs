@@ -35,7 +35,7 @@ impl Reader {
         Self { panel, _stop: stop.drop_guard() }
     }
 
-    /// The status once it is as wanted, and how long that took.
+    /// Waits until the ensemble's status meets the condition. Returns the status and the time taken.
     pub async fn until(
         &self,
         name: &EnsembleName,
@@ -57,7 +57,7 @@ impl Reader {
     pub async fn znode(&self, name: &EnsembleName, change: impl FnOnce(&mut ZnodeQuery)) -> Result<ZnodePage, AppError> {
         let mut query = ZnodeQuery::default();
         change(&mut query);
-        // A member with much to do may leave a question without an answer; who reads asks again.
+        // A busy member may not respond in time, so retry as a user would.
         for _ in 0..60 {
             match self.panel.services.get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
                 Err(AppError::EnsembleSilent { .. }) => sleep(Duration::from_millis(500)).await,

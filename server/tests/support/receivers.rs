@@ -1,4 +1,4 @@
-//! Who hears of alerts, all on loopback: a webhook that keeps what it is sent, and the real Alertmanager, mail server and Prometheus.
+//! Alert receivers on loopback: a recording webhook, and a real Alertmanager, mail server and Prometheus.
 
 use std::{
     net::SocketAddr,
@@ -23,15 +23,14 @@ use super::{environment::program, operations::until, process::free};
 
 pub const SECRET: &str = "what only the receiver knows";
 
-/// A receiver of that kind at an address.
 pub fn receiver(name: &str, kind: ReceiverKind, url: &str) -> ReceiverConfig {
     ReceiverConfig { name: name.into(), kind, url: Some(url.into()), secret: Some(SECRET.into()), ..ReceiverConfig::default() }
 }
 
-/// A webhook.
+/// A webhook that records its requests.
 pub struct Hook {
     pub url: String,
-    /// What it answers.
+    /// The HTTP status of its responses.
     pub status: Arc<AtomicU16>,
     heard: Arc<Mutex<Vec<(HeaderMap, String)>>>,
     serving: JoinHandle<()>,
@@ -51,12 +50,12 @@ impl Hook {
         Self { url, status, heard, serving }
     }
 
-    /// Every request so far.
+    /// Returns the headers and body of every request so far.
     pub fn heard(&self) -> Vec<(HeaderMap, String)> {
         self.heard.lock().unwrap().clone()
     }
 
-    /// The alerts in all of them.
+    /// Returns the alerts in all requests so far.
     pub fn alerts(&self) -> Vec<Value> {
         self.heard()
             .iter()
@@ -64,7 +63,7 @@ impl Hook {
             .collect()
     }
 
-    /// Their states, one after the other.
+    /// Returns the state of each alert, in order of arrival.
     pub fn states(&self) -> Vec<String> {
         self.alerts().iter().map(|alert| alert["state"].as_str().unwrap().to_owned()).collect()
     }
@@ -76,7 +75,7 @@ impl Drop for Hook {
     }
 }
 
-/// A real program with an HTTP API, which ends when this is dropped.
+/// A third-party server with an HTTP API. It is killed when dropped.
 pub struct Tool {
     pub url: String,
     child: Child,
@@ -92,7 +91,7 @@ impl Tool {
         Self::start("alertmanager", &flags, files, at, "/-/ready").await
     }
 
-    /// It takes mail at that address from `menagerie` with the secret.
+    /// Starts Mailpit on this SMTP address. It accepts the user `menagerie`, whose password is `SECRET` with hyphens for spaces.
     pub async fn mailpit(smtp: SocketAddr) -> Self {
         let (files, at) = (tempfile::tempdir().unwrap(), free());
         std::fs::write(files.path().join("users"), format!("menagerie:{}\n", SECRET.replace(' ', "-"))).unwrap();
@@ -102,7 +101,7 @@ impl Tool {
         Self::start("mailpit", &flags, files, at, "/readyz").await
     }
 
-    /// With these samples in OpenMetrics as its past, and with the chart's rules.
+    /// Starts Prometheus with the chart's rules, backfilled with these OpenMetrics samples.
     pub async fn prometheus(samples: &str) -> Self {
         let (files, at) = (tempfile::tempdir().unwrap(), free());
         let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/chart/files/rules.yaml");

@@ -1,4 +1,4 @@
-//! The product's own sessions, opened without a panel.
+//! Opens Menagerie's ZooKeeper sessions without starting a server.
 
 use std::{net::SocketAddr, time::Duration};
 
@@ -9,13 +9,13 @@ use menagerie_zookeeper::{
 };
 use tokio::time::{Instant, sleep};
 
-/// These members, in this order.
+/// Returns the options to connect to these members, in this order.
 pub fn hosts(addresses: &[SocketAddr]) -> Opening {
     let host = |address: &SocketAddr| Host { pod: address.to_string(), address: *address, by_tls: false, reads_many: true };
     Opening { hosts: Hosts { hosts: addresses.iter().map(host).collect(), keep: Box::new(()) }, logins: Vec::new() }
 }
 
-/// Waits until the ensemble takes a session. That is a write, which the writes of other tests hold up for longer than the product waits.
+/// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes can delay beyond Menagerie's timeout.
 pub async fn opened(browsing: &Browsing, name: &EnsembleName, opening: impl Fn() -> Opening) -> Session {
     let end = Instant::now() + Duration::from_secs(60);
     loop {

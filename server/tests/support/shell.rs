@@ -1,4 +1,4 @@
-//! The command in a shell, with a panel and a token in its environment.
+//! Runs the `menagerie` command with a server URL and a token in its environment.
 
 use std::{
     process::{Command, Stdio},
@@ -11,11 +11,11 @@ use tokio::{
     time::timeout,
 };
 
-/// For so long a command may say nothing, and for so long it may run, on a busy machine: what hangs fails its own test and no other.
+/// Timeouts for a command's next line and for its exit, sized for a busy machine. A command that hangs fails only its own test.
 const SILENCE: Duration = Duration::from_secs(180);
 const LONGEST: Duration = Duration::from_secs(600);
 
-/// What a person has set.
+/// A user's shell environment.
 pub struct Shell {
     server: String,
     token: String,
@@ -32,7 +32,7 @@ impl Shell {
         command
     }
 
-    /// The code, and what was said on the way that goes with it.
+    /// Runs the command. Returns the exit code with stdout on success, and with stderr otherwise.
     pub async fn says(&self, arguments: &[&str]) -> (i32, String) {
         let mut command = self.command(env!("CARGO_BIN_EXE_menagerie"));
         let output = tokio::task::block_in_place(|| command.args(arguments).output().unwrap());
@@ -40,7 +40,7 @@ impl Shell {
         (output.status.code().unwrap(), String::from_utf8(told).unwrap())
     }
 
-    /// The worst code of a pipe into another command, and what that one said.
+    /// Pipes the command into `consumer`. Returns the exit code under `pipefail`, and the consumer's stdout.
     pub async fn piped(&self, arguments: &[&str], into: &str) -> (i32, String) {
         let mut command = self.command("bash");
         let line = format!("set -o pipefail; '{}' {} | {into}", env!("CARGO_BIN_EXE_menagerie"), arguments.join(" "));
@@ -48,7 +48,7 @@ impl Shell {
         (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap())
     }
 
-    /// A command that goes on until it is dropped.
+    /// Starts the command in the background.
     pub fn follow(&self, arguments: &[&str]) -> Followed {
         let mut command = tokio::process::Command::from(self.command(env!("CARGO_BIN_EXE_menagerie")));
         let mut child = command.args(arguments).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
@@ -57,21 +57,20 @@ impl Shell {
     }
 }
 
-/// A command that runs.
+/// A background command. It is killed when dropped.
 pub struct Followed {
     child: Child,
     lines: BufReader<ChildStdout>,
 }
 
 impl Followed {
-    /// Its next line.
     pub async fn line(&mut self) -> String {
         let mut line = String::new();
         timeout(SILENCE, self.lines.read_line(&mut line)).await.expect("the command says something").unwrap();
         line
     }
 
-    /// Its code, once it ends by itself.
+    /// Waits for the command to exit, and returns its exit code.
     pub async fn ended(mut self) -> i32 {
         timeout(LONGEST, self.child.wait()).await.expect("the command ends").unwrap().code().unwrap()
     }

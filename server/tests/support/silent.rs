@@ -1,4 +1,4 @@
-//! A client that asks and then reads nothing.
+//! A client that sends requests but never reads the responses.
 
 use std::net::SocketAddr;
 
@@ -8,7 +8,7 @@ use tokio::{
     net::{TcpSocket, TcpStream},
 };
 
-/// Sends requests and reads no answer. What the kernels keep for it is as small as can be, so that the panel soon notices.
+/// Connects and sends the requests. The kernel's buffers are kept minimal, so that the server soon notices the stall.
 pub async fn reader(address: SocketAddr, requests: &str) -> TcpStream {
     let socket = TcpSocket::new_v4().unwrap();
     socket.set_recv_buffer_size(2_048).unwrap();

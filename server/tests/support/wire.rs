@@ -1,4 +1,4 @@
-//! A wire to Postgres that can be cut and mended: faults are made where they happen in life, not in our own types.
+//! A proxy to Postgres that can be cut and restored. Faults are injected in the network, where they really occur, instead of in mocks.
 
 use std::{path::PathBuf, str::FromStr};
 
@@ -10,7 +10,7 @@ use tokio::{
     task::JoinHandle,
 };
 
-/// A Unix socket that leads to the Postgres of a URL.
+/// A Unix socket that forwards to a Postgres server.
 pub struct Wire {
     folder: TempDir,
     to: PgConnectOptions,
@@ -21,7 +21,7 @@ trait Duplex: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> Duplex for T {}
 
 impl Wire {
-    /// A wire to the server of that URL, mended.
+    /// Starts forwarding to the server of this URL.
     pub fn to(url: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let mut wire = Self { folder, to: PgConnectOptions::from_str(url).unwrap(), running: None };
@@ -29,7 +29,7 @@ impl Wire {
         wire
     }
 
-    /// The URL of the same database over this wire.
+    /// Returns the URL of the same database through the proxy.
     pub fn url(&self) -> String {
         let database = self.to.get_database().unwrap();
         format!("postgres:///{database}?host={}&user={}", self.folder.path().display(), self.to.get_username())
@@ -39,7 +39,7 @@ impl Wire {
         self.folder.path().join(".s.PGSQL.5432")
     }
 
-    /// Lets connections through.
+    /// Starts accepting connections.
     pub fn mend(&mut self) {
         let listener = UnixListener::bind(self.socket()).unwrap();
         let to = self.to.clone();
@@ -56,7 +56,7 @@ impl Wire {
         }));
     }
 
-    /// Drops every connection and lets no new one through.
+    /// Closes every connection and stops accepting new ones.
     pub async fn cut(&mut self) {
         if let Some(running) = self.running.take() {
             running.abort();

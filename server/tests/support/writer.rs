@@ -1,4 +1,4 @@
-//! A client that writes all the time, one small write after the other, and remembers the longest time between two that were accepted.
+//! A ZooKeeper client that sends small writes continuously and records the longest gap between two successful ones.
 
 use std::{
     sync::{
@@ -11,13 +11,13 @@ use std::{
 use tokio::{task::JoinHandle, time::timeout};
 use zookeeper_client::{Acls, Client, CreateMode};
 
-/// A write that takes longer has failed.
+/// A write that takes longer counts as failed.
 const PATIENCE: Duration = Duration::from_secs(2);
-/// The longest that ZooKeeper grants by default.
+/// The maximum that ZooKeeper grants by default.
 const SESSION: Duration = Duration::from_secs(40);
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// Writes until dropped.
+/// A client that writes until it is dropped.
 pub struct Writer {
     figures: Arc<Figures>,
     task: JoinHandle<()>,
@@ -31,7 +31,7 @@ struct Figures {
 }
 
 impl Writer {
-    /// Starts once the first write was accepted.
+    /// Starts writing, and returns once the first write has succeeded.
     pub async fn start(address: &str) -> Self {
         let figures = Arc::new(Figures::default());
         let task = tokio::spawn(write(address.to_owned(), figures.clone()));
@@ -44,22 +44,22 @@ impl Writer {
         panic!("no write was accepted by {address}");
     }
 
-    /// Writes that were accepted.
+    /// Returns the number of successful writes.
     pub fn accepted(&self) -> u64 {
         self.figures.accepted.load(Ordering::Relaxed)
     }
 
-    /// Sessions that were opened: one, unless a session was lost.
+    /// Returns the number of sessions opened: one, unless a session was lost.
     pub fn sessions(&self) -> u64 {
         self.figures.sessions.load(Ordering::Relaxed)
     }
 
-    /// It never waited for as long as a session lasts. How long an election takes below that is up to the machine.
+    /// Asserts that no stall reached the session timeout. A tighter limit would depend on how fast the machine completes an election.
     pub fn assert_undisturbed(&self) {
         assert!(self.longest_stall() < SESSION, "writes stalled for {:?}", self.longest_stall());
     }
 
-    /// The longest time between two writes that were accepted.
+    /// Returns the longest gap between two successful writes.
     pub fn longest_stall(&self) -> Duration {
         Duration::from_millis(self.figures.longest_stall_ms.load(Ordering::Relaxed))
     }

@@ -1,4 +1,4 @@
-//! What members say. The long answers are those of real servers, with the few values changed that must fit.
+//! Responses of simulated members. The long ones were recorded from real servers, and only a few values are substituted.
 
 use std::{collections::HashMap, time::Instant};
 
@@ -11,18 +11,18 @@ macro_rules! recorded {
 }
 
 const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests\n";
-/// Transactions a second of every ensemble: its counters never rest.
+/// The write rate of every ensemble, so that its counters keep changing.
 const PACE: u64 = 20;
-/// How far a member that lags is behind.
+/// The number of transactions by which a lagging member is behind.
 const BEHIND: u64 = 5_000;
 
 pub struct Answers {
     began: Instant,
-    /// `mntr` and `monitor`, by whether the member leads and the size of its ensemble.
+    /// The responses to `mntr` and `monitor`, keyed by whether the member is the leader and by ensemble size.
     long: HashMap<(bool, u8), (String, String)>,
 }
 
-/// What `srvr` and `server_stats` tell.
+/// The values that `srvr` and `server_stats` report.
 struct Counters {
     version: &'static str,
     mode: &'static str,
@@ -38,7 +38,7 @@ impl Answers {
         Self { began: Instant::now(), long: kinds.map(|kind| (kind, both(kind))).collect() }
     }
 
-    /// To a four-letter command.
+    /// Returns the response to a four-letter command.
     pub fn word(&self, member: Member, word: &[u8; 4]) -> String {
         let Counters { version, mode, zxid, connections, znodes } = self.counters(member);
         match word {
@@ -54,7 +54,7 @@ impl Answers {
         }
     }
 
-    /// To a command of the AdminServer.
+    /// Returns the response to an AdminServer command.
     pub fn command(&self, member: Member, command: &str) -> String {
         let Counters { version, mode, zxid, connections, znodes } = self.counters(member);
         match command {
@@ -92,7 +92,7 @@ impl Answers {
     }
 }
 
-/// The text of `/zookeeper/config`.
+/// Returns the text of `/zookeeper/config`.
 pub fn config(ensemble: Ensemble) -> String {
     let (name, namespace) = (ensemble.name(), ensemble.namespace());
     let server = |ordinal: u8| {
@@ -110,7 +110,7 @@ fn mntr(leads: bool, size: u8) -> String {
         .replace("zk_synced_followers\t2", &format!("zk_synced_followers\t{}", size - 1))
 }
 
-/// The same keys, as Jackson prints them.
+/// Converts `mntr` output to JSON, formatted as Jackson does it.
 fn monitor(mntr: &str) -> String {
     let pairs = mntr.lines().filter_map(|line| line.strip_prefix("zk_")?.split_once('\t'));
     let line = |(key, value): (&str, &str)| match value.parse::<f64>() {

@@ -1,4 +1,4 @@
-//! As much of ZooKeeper's protocol as a client needs to read the configuration and leave.
+//! Just enough of ZooKeeper's protocol for a client to read the configuration and disconnect.
 
 use std::io;
 
@@ -10,7 +10,7 @@ use tokio::{
 const GET_DATA: [u8; 4] = 4_i32.to_be_bytes();
 const STAT: [u8; 68] = [0; 68];
 
-/// `length` is that of the client's greeting. Whatever is read has this text.
+/// Serves one session. `length` is the size of the client's connect request. Every `getData` returns `text`.
 pub async fn serve(mut stream: TcpStream, length: u32, text: &str) -> io::Result<()> {
     receive(&mut stream, length).await?;
     let (version, timeout_ms, session, password, read_only) = ([0; 4], 6_000_i32.to_be_bytes(), 1_i64.to_be_bytes(), framed(&[0; 16]), [0]);

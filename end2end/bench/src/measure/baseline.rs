@@ -1,11 +1,17 @@
-//! The limit of what this machine can do with these bytes: an axum handler that writes them from memory.
+//! The upper bound for serving a response on this machine: an axum handler that writes the same bytes from memory.
 
-use axum::{Router, body::Bytes, http::HeaderValue, http::header, response::IntoResponse, routing::get};
+use axum::{
+    Router,
+    body::Bytes,
+    http::{HeaderValue, header},
+    response::IntoResponse,
+    routing::get,
+};
 use tokio::net::TcpListener;
 
 use crate::Outcome;
 
-/// Serves the bytes until the runtime ends; answers where.
+/// Serves `body` until the runtime shuts down, and returns the URL.
 pub async fn serve(body: Bytes, content_type: HeaderValue) -> Outcome<String> {
     let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
     let url = format!("http://{}/", listener.local_addr()?);

@@ -1,5 +1,7 @@
-//! From a change in Kubernetes until its row arrives in every open stream: pods are deleted one after the other while two hundred browsers
-//! look at the fleet page. The clock starts when the API server has said yes, and stops when the event's last byte is there.
+//! Measures the time from a change in Kubernetes until its row arrives in every open event stream.
+//!
+//! Pods are deleted one at a time while 200 clients watch the fleet page. The clock starts when the API server accepts the deletion, and
+//! stops at the event's last byte.
 
 use std::time::{Duration, Instant};
 
@@ -21,7 +23,7 @@ use super::{
 };
 use crate::{Failure, Outcome, fleet::Ensemble, objects, size::size};
 
-/// A new pod starts two seconds after the old one went (`pods.yaml`), and is asked at once.
+/// The pause between deletions. A new pod starts two seconds after the old one is deleted (`pods.yaml`), and is polled immediately.
 const BETWEEN: Duration = Duration::from_millis(1_730);
 /// A row that takes longer fails the measurement.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -63,13 +65,13 @@ fn at_ms(at: Instant, since: Instant) -> f64 {
     at.saturating_duration_since(since).as_secs_f64() * 1_000.0
 }
 
-/// Ensembles that the fleet page shows and that are well: a change makes them worse, so they stay on it.
+/// Returns the healthy ensembles on the fleet page. A deletion worsens their health, so they stay on the page.
 async fn shown(visitor: &Visitor) -> Outcome<Vec<Ensemble>> {
     let page = visitor.visit("/").await?.text().await?;
     Ok(Ensemble::all().filter(|ensemble| ensemble.is_well() && page.contains(&ensemble.name())).collect())
 }
 
-/// Deletes a follower; answers when that was so.
+/// Deletes a follower's pod and returns the time at which the API server accepted that.
 async fn delete(client: &Client, ensemble: Ensemble) -> Outcome<Instant> {
     let follower = (ensemble.leader() + 1) % ensemble.size();
     let pods = Api::<Pod>::namespaced(client.clone(), &ensemble.namespace());
@@ -77,7 +79,7 @@ async fn delete(client: &Client, ensemble: Ensemble) -> Outcome<Instant> {
     Ok(Instant::now())
 }
 
-/// Reads a stream, and says when a row of the awaited ensemble came that does not serve as it should. Once for each.
+/// Reads an event stream and sends the arrival time of the first unhealthy row of each expected ensemble.
 async fn listen(mut stream: Response, awaited: watch::Receiver<String>, told: mpsc::UnboundedSender<Instant>) -> Outcome {
     let (mut rest, mut last) = (Vec::new(), String::new());
     while let Some(piece) = stream.chunk().await? {
@@ -95,11 +97,11 @@ async fn listen(mut stream: Response, awaited: watch::Receiver<String>, told: mp
     Err(Failure::from("a stream ended"))
 }
 
-/// Whether the event holds a row of that name whose health is not `serves`.
+/// Returns whether the event has a row with this name whose health isn't `serves`.
 fn suffers(event: &[u8], name: &str) -> bool {
     let Some(text) = std::str::from_utf8(event).ok().filter(|text| text.contains(name)) else { return false };
     let event: Value = text.strip_prefix("data:").and_then(|json| serde_json::from_str(json.trim()).ok()).unwrap_or_default();
-    // A change of the order comes as the whole page, any other as rows (`menagerie_model::live`).
+    // A change of order arrives as a full page, and any other change as rows.
     let news = &event["news"]["page"];
     let rows = news["rows"]["rows"].as_array().or(news["whole"]["rows"].as_array());
     rows.is_some_and(|rows| rows.iter().any(|row| row["name"]["name"] == name && row["health"] != "serves"))

@@ -1,5 +1,6 @@
-//! A year of history of the whole fleet: its size, and a chart out of it. Ten days of three ensembles are aged by the panel itself; Postgres copies
-//! what comes of it to all ensembles and days.
+//! Measures the size of a year of history for the whole fleet, and the time to render charts from it.
+//!
+//! Menagerie itself downsamples ten days of three ensembles. Postgres then copies the result to all ensembles and days.
 
 mod busy;
 
@@ -20,7 +21,7 @@ use crate::{Failure, Outcome, fleet::Ensemble, size::size};
 const HOUR_S: u64 = 3_600;
 const HOURS: u64 = 10 * 24;
 
-/// Every ensemble gets the numbers of the one of its size, and a state for each day.
+/// Gives every ensemble the series of the sample ensemble of its size, and one state entry per day.
 const COPIES: &str = "
     create temporary table model as select right(ensemble, 1)::int as kind, * from series where tier > 0 and ensemble ~ 'zk-000[012]$';
     create temporary table fleet as select distinct on (ensemble) ensemble, right(ensemble, 4)::int % 3 as kind, body from timeline
@@ -40,7 +41,7 @@ const IS_AGED: &str = "select from series where tier < 3 and starts_at < now() -
 const IS_RECORDED: &str = "select from timeline where kind = 'state' having count(distinct ensemble) >= ";
 const EMPTY: &str = "truncate series, timeline;";
 
-/// On a panel of its own, which ages what it finds at its start.
+/// Runs the measurement on a new server, which downsamples existing history at startup.
 pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let sql = |text: &str| psql(&arguments.database, text);
     let now: u64 = sql("select extract(epoch from now())::bigint")?.parse()?;
@@ -70,7 +71,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     sql(EMPTY).map(drop)
 }
 
-/// Rows for `copy`, an hour each, up to this hour of the epoch.
+/// Returns ten days of rows for `copy`, one per hour and sample ensemble. `now` is in hours since the Unix epoch.
 fn ten_days(now: u64) -> Outcome<String> {
     let at = |hour: u64| k8s_openapi::jiff::Timestamp::from_second((hour * HOUR_S).cast_signed());
     let mut rows = String::new();

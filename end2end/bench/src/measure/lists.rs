@@ -1,5 +1,7 @@
-//! The list and the fleet page, a hundred rows each, under load: beside a handler that writes the same bytes from memory, and beside listing
-//! the StatefulSets from the API server for each request. Rounds alternate, so that both meet the same moods of the machine.
+//! Measures the list API and the fleet page under load, with 100 rows each.
+//!
+//! The baselines are a handler that writes the same bytes from memory, and listing the StatefulSets from the API server for each request.
+//! Rounds alternate between Menagerie and the handler, so that noise on the machine affects both alike.
 
 use std::path::Path;
 
@@ -19,12 +21,12 @@ use crate::{Outcome, size::size};
 
 const ROUNDS: usize = 5;
 const CONNECTIONS: u16 = 16;
-/// The API server takes all of both cores with these.
+/// Enough for the API server to saturate both cores.
 const CONNECTIONS_TO_API_SERVER: u16 = 4;
 const LIST: &str = "/api/v1/ensembles";
 const PAGE: &str = "/";
 
-/// Both lists, and the memory that they take.
+/// Measures the throughput of both lists and the peak memory use.
 pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let loads = async {
         let list = beside(&visitor.url, LIST, &format!("authorization: Bearer {}", visitor.token), visitor.ask(LIST).await?).await?;
@@ -41,14 +43,14 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
     Ok(())
 }
 
-/// What the panel did, and what it is compared with.
+/// The results of Menagerie and of its baseline.
 #[derive(Clone, Copy, Debug)]
 pub struct Pair {
     pub panel: Load,
     pub other: Load,
 }
 
-/// The panel and a handler with its bytes in turn; the median of each.
+/// Alternates between Menagerie and a handler that serves the same bytes, and returns the median of each.
 async fn beside(panel: &str, path: &str, header: &str, answer: Response) -> Outcome<Pair> {
     let content_type = answer.headers().get(CONTENT_TYPE).cloned().ok_or("an answer without a type")?;
     let bytes = answer.bytes().await?;

@@ -1,10 +1,10 @@
-//! Requests in a closed loop by wrk: each connection asks again as soon as it was answered.
+//! Closed-loop load from wrk: each connection sends its next request as soon as it has a response.
 
 use std::process::Command;
 
 use crate::{Failure, Outcome};
 
-/// What is asked, and how.
+/// The request to send and the number of connections.
 #[derive(Clone)]
 pub struct Target {
     pub url: String,
@@ -12,7 +12,7 @@ pub struct Target {
     pub connections: u16,
 }
 
-/// What came of it.
+/// The throughput and latency of one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Load {
     pub per_second: f64,
@@ -20,7 +20,7 @@ pub struct Load {
     pub p99_ms: f64,
 }
 
-/// Asks for some seconds. An answer that is no success fails the run.
+/// Runs wrk. Any unsuccessful response fails the run.
 pub async fn run(target: &Target, seconds: u16) -> Outcome<Load> {
     let mut wrk = Command::new("wrk");
     wrk.args(["--latency", "-t1", &format!("-c{}", target.connections), &format!("-d{seconds}s")]);
@@ -34,7 +34,7 @@ pub async fn run(target: &Target, seconds: u16) -> Outcome<Load> {
     read(&text).ok_or_else(|| Failure::from(format!("could not read what wrk said:\n{text}")))
 }
 
-/// The middle one by requests a second.
+/// Returns the run with the median request rate.
 pub fn middle(mut loads: Vec<Load>) -> Outcome<Load> {
     loads.sort_by(|a, b| a.per_second.total_cmp(&b.per_second));
     loads.get(loads.len() / 2).copied().ok_or_else(|| Failure::from("nothing was measured"))
@@ -46,7 +46,7 @@ fn read(text: &str) -> Option<Load> {
     Some(Load { per_second, p50_ms: ms(after("50%")?)?, p99_ms: ms(after("99%")?)? })
 }
 
-/// `635.00us`, `2.91ms`, `1.20s`.
+/// Parses a duration such as `635.00us`, `2.91ms` or `1.20s` into milliseconds.
 fn ms(text: &str) -> Option<f64> {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     let number: f64 = text.trim_end_matches(unit).parse().ok()?;

@@ -1,4 +1,4 @@
-//! A long log, beside the same bytes as Kubernetes hands them out.
+//! Measures reading a long log, compared with fetching it directly from Kubernetes.
 
 use std::time::Instant;
 
@@ -15,7 +15,7 @@ use crate::{Failure, Outcome, objects, size::size};
 const LOGS: &str = "/api/v1/ensembles/bench/legacy/zk-single/logs";
 const ROUNDS: usize = 5;
 
-/// The first page, a search for one of the oldest lines, and the download.
+/// Measures the first page, a search for one of the oldest lines, and the download.
 pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
     let lines = size().log_lines;
     let pods = Api::<Pod>::namespaced(objects::client(&arguments.kubeconfig).await?, "legacy");
@@ -33,7 +33,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     Ok(())
 }
 
-/// Milliseconds for a text with at least so many of the lines that `bench.sh` logged.
+/// Returns the milliseconds taken to fetch `text`. Fails unless it has at least `min_lines` of the lines that `bench.sh` logged.
 async fn timed(least: usize, text: impl Future<Output = Outcome<String>>) -> Outcome<f64> {
     let began = Instant::now();
     let (text, ms) = (text.await?, began.elapsed().as_secs_f64() * 1e3);

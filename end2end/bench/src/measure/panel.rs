@@ -1,4 +1,4 @@
-//! The panel that is measured, and a visitor of it.
+//! The server under test, and a client for it.
 
 use std::{
     fs::OpenOptions,
@@ -12,14 +12,13 @@ use serde_json::{Value, json};
 use super::Arguments;
 use crate::{Failure, Outcome};
 
-/// Every member is asked every ten seconds.
+/// Polls every member every 10 seconds.
 pub const UNHURRIED: &[(&str, &str)] = &[("MENAGERIE_PROBE__SRVR_INTERVAL_MS", "10000")];
-/// Calm ensembles are asked as often as any.
+/// Polls calm ensembles as often as all others.
 pub const ALL_ALIKE: &[(&str, &str)] = &[("MENAGERIE_PROBE__CALM_INTERVAL_MS", "0")];
-/// As it is shipped.
 pub const USUAL: &[(&str, &str)] = &[];
 
-/// A running panel; it ends when dropped.
+/// A running server, killed on drop.
 pub struct Panel {
     process: Child,
     pub url: String,
@@ -27,7 +26,7 @@ pub struct Panel {
 }
 
 impl Panel {
-    /// Starts it; its log goes beside its configuration.
+    /// Starts the server. Its log is written next to its configuration file.
     pub fn start(arguments: &Arguments, environment: &[(&str, &str)]) -> Outcome<Self> {
         let log = OpenOptions::new().create(true).append(true).open(arguments.config.with_file_name("panel.log"))?;
         let started = Instant::now();
@@ -49,13 +48,13 @@ impl Panel {
 
 impl Drop for Panel {
     fn drop(&mut self) {
-        // It keeps what matters in Postgres, so it may end at any time.
+        // All durable state is in Postgres, so the server can be killed at any time.
         drop(self.process.kill());
         drop(self.process.wait());
     }
 }
 
-/// Somebody signed in, as a person and as a program.
+/// An HTTP client with both a web session and an API token.
 pub struct Visitor {
     pub url: String,
     pub client: Client,
@@ -64,7 +63,7 @@ pub struct Visitor {
 }
 
 impl Visitor {
-    /// Signs in as the first administrator and makes a token.
+    /// Signs in as the first administrator and creates a token.
     pub async fn sign_in(panel: &Panel, arguments: &Arguments) -> Outcome<Self> {
         let client = Client::builder().redirect(Policy::none()).build()?;
         let password = std::fs::read_to_string(&arguments.password_file)?;
@@ -79,7 +78,7 @@ impl Visitor {
             }
             tokio::time::sleep(Duration::from_millis(300)).await;
         };
-        // One account's tokens have different names, and the database outlives a measurement.
+        // Token names are unique per account, and the database outlives a run.
         let name = format!("bench-{}", std::process::id());
         let wish = json!({ "name": name, "role": "editor", "scope": "*", "days": 1 });
         let asked =
@@ -89,12 +88,12 @@ impl Visitor {
         Ok(Self { url: panel.url.clone(), client, cookie, token })
     }
 
-    /// The answer to a GET as a program.
+    /// Sends a GET as an API client.
     pub async fn ask(&self, path: &str) -> Outcome<Response> {
         self.get(path, header::AUTHORIZATION, &format!("Bearer {}", self.token)).await
     }
 
-    /// The answer to a GET as a person's browser.
+    /// Sends a GET as a browser.
     pub async fn visit(&self, path: &str) -> Outcome<Response> {
         self.get(path, header::COOKIE, &self.cookie).await
     }
@@ -104,7 +103,7 @@ impl Visitor {
     }
 }
 
-/// The session that a sign-in began; `None` where it was refused.
+/// Returns the session cookie of a sign-in response, or `None` if the sign-in was rejected.
 fn session(answer: &Response) -> Option<String> {
     let leads_home = answer.headers().get(header::LOCATION).is_some_and(|to| to == "/");
     let cookie = answer.headers().get(header::SET_COOKIE)?.to_str().ok()?.split(';').next()?.to_owned();

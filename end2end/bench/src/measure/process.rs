@@ -1,4 +1,4 @@
-//! What the kernel tells of a process.
+//! Process statistics from `/proc`.
 
 use std::{fs, pin::pin, time::Duration};
 
@@ -6,21 +6,21 @@ use tokio::time::sleep;
 
 use crate::{Failure, Outcome};
 
-/// A tick of the counters in `/proc/PID/stat`, the same on every Linux of today.
+/// The unit of the counters in `/proc/PID/stat`, which is the same on every current Linux.
 const TICK: Duration = Duration::from_millis(10);
 const LOOK: Duration = Duration::from_millis(200);
 
-/// Processor time used so far.
+/// Returns the CPU time used so far.
 pub fn processor(pid: u32) -> Outcome<Duration> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
-    // The second field is a name and may hold spaces; what follows it is counted from the third.
+    // The second field is a name that may contain spaces, so splitting starts at the third.
     let fields: Vec<&str> = stat.rsplit_once(')').map(|(_, rest)| rest.split_whitespace().collect()).unwrap_or_default();
     let ticks = |field: usize| fields.get(field - 3).and_then(|text| text.parse::<u32>().ok());
     let (user, system) = ticks(14).zip(ticks(15)).ok_or("no such process")?;
     Ok(TICK * (user + system))
 }
 
-/// Resident memory in MB.
+/// Returns the resident memory in MB.
 pub fn resident_mb(pid: u32) -> Outcome<f64> {
     let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).ok_or("no such process")?;
@@ -28,7 +28,7 @@ pub fn resident_mb(pid: u32) -> Outcome<f64> {
     Ok(kb * 1_024.0 / 1e6)
 }
 
-/// Does some work, and answers the most memory that the process had meanwhile, in MB.
+/// Runs `work` and also returns the process's peak resident memory during that time, in MB.
 pub async fn peak_while<T>(pid: u32, work: impl Future<Output = Outcome<T>>) -> Outcome<(T, f64)> {
     let (mut work, mut peak) = (pin!(work), 0.0);
     loop {
@@ -39,7 +39,7 @@ pub async fn peak_while<T>(pid: u32, work: impl Future<Output = Outcome<T>>) -> 
     }
 }
 
-/// How many run or wait for a core, on the average of the last minute.
+/// Returns the one-minute load average.
 pub fn load_average() -> Outcome<String> {
     let text = fs::read_to_string("/proc/loadavg")?;
     text.split(' ').next().map(str::to_owned).ok_or_else(|| Failure::from("no load average"))

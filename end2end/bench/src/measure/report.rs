@@ -1,18 +1,18 @@
-//! One table: what was measured, what it is compared with, the ratio, and the aim.
+//! The table of results: each measurement with its baseline, ratio and target.
 
 use std::fmt::{self, Display, Formatter};
 
 use super::lists::Pair;
 use crate::Outcome;
 
-/// The lines so far.
+/// The rows collected so far.
 #[derive(Debug, Default)]
 pub struct Report(Vec<[String; 6]>);
 
 const HEAD: [&str; 6] = ["figure", "panel", "beside it", "ratio", "aim", "met"];
 
 impl Report {
-    /// Something that must be small.
+    /// Adds a value that must stay below `target`.
     pub fn below(&mut self, figure: &str, value: f64, aim: f64, unit: &str) {
         self.line([
             figure,
@@ -24,19 +24,19 @@ impl Report {
         ]);
     }
 
-    /// Something that has no aim.
+    /// Adds a value that has no target.
     pub fn told(&mut self, figure: &str, value: f64, unit: &str) {
         self.line([figure, &format!("{value:.1} {unit}"), "", "", "", ""]);
     }
 
-    /// Requests a second beside those of something else.
+    /// Adds a request rate and its baseline. `target` is the minimum ratio.
     pub fn rate(&mut self, figure: &str, pair: Pair, aim: f64) {
         let ratio = pair.panel.per_second / pair.other.per_second;
         let said = |load: super::load::Load| format!("{:.0}/s, p50 {:.2} ms, p99 {:.2} ms", load.per_second, load.p50_ms, load.p99_ms);
         self.line([figure, &said(pair.panel), &said(pair.other), &format!("{ratio:.2}"), &format!("at least {aim}"), met(ratio >= aim)]);
     }
 
-    /// Times beside those of something else.
+    /// Adds a duration and its baseline.
     pub fn times(&mut self, figure: &str, ms: f64, other_ms: f64) {
         self.line([figure, &format!("{ms:.1} ms"), &format!("{other_ms:.1} ms"), &format!("{:.2}", ms / other_ms), "", ""]);
     }
@@ -75,7 +75,7 @@ pub fn median(values: &mut [f64]) -> Outcome<f64> {
     percentile(values, 50)
 }
 
-/// Returns the value that so many percent do not exceed. Fails if there is none.
+/// Returns the given percentile. Fails if there are no values.
 pub fn percentile(values: &mut [f64], percent: usize) -> Outcome<f64> {
     values.sort_by(f64::total_cmp);
     let last = values.len().checked_sub(1).ok_or("nothing was measured")?;

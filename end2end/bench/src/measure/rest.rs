@@ -1,11 +1,11 @@
-//! What a panel costs that nobody looks at.
+//! Measures the resource use of a server that has no users.
 
 use std::time::Instant;
 
 use super::{panel::Panel, process, report::Report};
 use crate::{Outcome, size::size};
 
-/// Processor and memory over a while. `targets` are a percentage of a core and megabytes.
+/// Measures CPU and memory. `targets` are a percentage of a core and megabytes.
 pub async fn measure(panel: &Panel, how: &str, targets: Option<[f64; 2]>, report: &mut Report) -> Outcome {
     tokio::time::sleep(size().settle).await;
     let (used, began) = (process::processor(panel.pid())?, Instant::now());

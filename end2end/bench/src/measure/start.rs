@@ -1,4 +1,4 @@
-//! From the start of the process to the first answer that names every ensemble, and to the first that has judged every one.
+//! Measures the time from process start until the API lists every ensemble, and until it knows the health of each.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::{Failure, Outcome, fleet::Ensemble, size::size};
 const LOOK: Duration = Duration::from_millis(20);
 const TRIES: usize = 3;
 
-/// Starts it some times; the last one goes on running.
+/// Restarts the server several times and returns the last instance, still running.
 pub async fn measure(mut panel: Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome<Panel> {
     let (mut named, mut judged) = (Vec::new(), Vec::new());
     for _ in 0..TRIES {
@@ -30,13 +30,13 @@ pub async fn measure(mut panel: Panel, arguments: &Arguments, visitor: &Visitor,
     Ok(panel)
 }
 
-/// Waits until every ensemble that is well is known to be.
+/// Waits until every healthy ensemble is reported as healthy.
 pub async fn until_judged(visitor: &Visitor) -> Outcome {
     let well = Ensemble::all().filter(|ensemble| ensemble.is_well()).count() as u64;
     until(visitor, "&health=serves", |total| total >= well).await
 }
 
-/// Waits for a number of ensembles.
+/// Waits until the number of ensembles that match `filter` meets `condition`.
 pub async fn until(visitor: &Visitor, filter: &str, holds: impl Fn(u64) -> bool) -> Outcome {
     for _ in 0..3_000 {
         if total(visitor, filter).await.is_ok_and(&holds) {

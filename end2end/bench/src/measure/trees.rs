@@ -1,4 +1,4 @@
-//! Whole trees: searched, exported and imported by the panel, beside what clients of ZooKeeper need for the same on the same server.
+//! Measures the search, export and import of large trees, compared with ZooKeeper clients that do the same on the same server.
 
 mod batched;
 
@@ -21,12 +21,12 @@ use crate::{
     znodes::{TREE, remove, tree_znodes},
 };
 
-/// Of what takes half a minute.
+/// Repetitions of the measurements that take about 30 seconds.
 const TRIES: usize = 1;
-/// Of what takes a second.
+/// Repetitions of the measurements that take about a second.
 const SHORT_TRIES: usize = 9;
 const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
-/// The znodes of one request of an import, as the command sends them.
+/// Znodes per import request, the same as the CLI sends.
 const BATCH: usize = 1_000;
 
 pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, report: &mut Report) -> Outcome {
@@ -128,7 +128,7 @@ fn own(file: &str) -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(file)
 }
 
-/// What a program says it took, without its start.
+/// Runs a program that prints its own duration in seconds, excluding startup. Returns that duration in milliseconds.
 async fn seconds(program: &mut Command) -> Outcome<f64> {
     let output = program.output().await?;
     let said = String::from_utf8_lossy(&output.stdout);
@@ -136,7 +136,7 @@ async fn seconds(program: &mut Command) -> Outcome<f64> {
     Ok(seconds * 1_000.0)
 }
 
-/// The time of something that must have met every znode.
+/// Returns the elapsed milliseconds. Fails unless the walk visited every znode.
 fn whole(znodes: usize, began: Instant) -> Outcome<f64> {
     if znodes == tree_znodes() { Ok(ms(began)) } else { Err(format!("{znodes} znodes of {}", tree_znodes()).into()) }
 }

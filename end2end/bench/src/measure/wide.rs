@@ -1,5 +1,6 @@
-//! The first page of a znode with many children: with a list of names that nobody has yet, and with one that is known. Beside it stands what a
-//! client waits for the names alone.
+//! Measures the first page of a znode with many children, with and without the names cached.
+//!
+//! The baseline is a client that only lists the names.
 
 use std::time::Instant;
 

@@ -1,5 +1,6 @@
-//! The clients of the demo's ensembles: real sessions that fill each tree once, hold ephemerals, keep writing a little, and come back after a loss.
-//! It knows nothing of the panel and is no part of it.
+//! Clients for the demo's ensembles: real sessions that fill each tree once, own ephemeral znodes, write at a low rate and reconnect.
+//!
+//! Each `Kind` of workload implements `Worker`. This crate must not depend on Menagerie's crates.
 
 mod session;
 mod tree;
@@ -13,7 +14,7 @@ use crate::work::Kind;
 /// Live clients for the demo.
 #[derive(Debug, Parser)]
 struct Arguments {
-    /// `KIND=HOST:PORT`: what kind of clients, and the ensemble they use. Kinds: kafka, solr, payments, hbase, inventory.
+    /// `KIND=HOST:PORT`: a kind of client and the ensemble that it uses. Kinds: kafka, solr, payments, hbase, inventory.
     #[arg(required = true, value_parser = ensemble)]
     ensembles: Vec<(Kind, String)>,
 }
@@ -22,10 +23,10 @@ struct Arguments {
 async fn main() {
     let ensembles = Arguments::parse().ensembles;
     join_all(ensembles.iter().map(|(kind, address)| session::until_done(address, || work::fill(*kind, address)))).await;
-    // Whoever starts the clients waits for this line.
+    // The script that starts the clients waits for this line.
     println!("all trees are filled");
     let sessions: Vec<_> = ensembles.iter().flat_map(|(kind, address)| work::sessions(*kind, address)).collect();
-    // No session ends by itself; should one, the rest is not worth keeping.
+    // Sessions run forever. If one does end, exit.
     select_all(sessions).await;
 }
 

@@ -1,4 +1,4 @@
-//! One client's life: connect, work, and after a loss connect again. Nothing here knows what the work is.
+//! The lifecycle of a client, independent of its workload: connect, work, and reconnect after losing the session.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use futures::future::BoxFuture;
 use tokio::time::sleep;
 use zookeeper_client::{Client, Error};
 
-/// What clients of a Kafka or a Curator usually ask for is 6 to 18 seconds.
+/// Kafka and Curator clients usually request 6 to 18 seconds.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(9);
 const PAUSE: Duration = Duration::from_secs(1);
 
@@ -26,8 +26,9 @@ where
     }
 }
 
-/// Keeps one session at work for ever: `begin` at the start of each session, then `tick` every `every`. A lost connection is the client
-/// library's to mend; a lost session starts a new one, which takes its ephemerals again.
+/// Runs a worker forever: `begin` at the start of each session, then `tick` once per `interval`.
+///
+/// The client library recovers lost connections. A lost session is replaced by a new one, which recreates its ephemeral znodes.
 pub async fn keep<W: Worker>(address: String, worker: W, every: Duration) {
     loop {
         if let Err(error) = live(&address, &worker, every).await {
@@ -37,11 +38,11 @@ pub async fn keep<W: Worker>(address: String, worker: W, every: Duration) {
     }
 }
 
-/// What a session does.
+/// The workload of one session.
 pub trait Worker: Send + Sync + 'static {
-    /// Once in a session: take its ephemerals.
+    /// Creates the session's ephemeral znodes. Called once per session.
     fn begin<'a>(&'a self, client: &'a Client) -> BoxFuture<'a, Result<(), Error>>;
-    /// Again and again: a little work, told apart by its number.
+    /// Does a small unit of work. `number` counts the calls in this session.
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>>;
 }
 
@@ -52,7 +53,7 @@ async fn live(address: &str, worker: &impl Worker, every: Duration) -> Result<()
         sleep(every).await;
         match worker.tick(&client, number).await {
             Err(error) if client.state().is_terminated() => return Err(error),
-            // Between two members, or another session was first: both pass.
+            // Other errors are transient: the client is switching members, or another session won a race.
             Err(_) | Ok(()) => {}
         }
     }

@@ -1,13 +1,13 @@
-//! Writing znodes so that doing it twice is the same as doing it once.
+//! Idempotent znode writes.
 
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError};
 
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 const EPHEMERAL: CreateOptions<'_> = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
-/// Creates in one transaction: far below the megabyte that a request may have.
+/// Znodes per transaction, which keeps a request far below ZooKeeper's 1 MB limit.
 const BATCH: usize = 500;
 
-/// The znode with its ancestors; data that is there already stays.
+/// Creates a znode and its ancestors. Existing data is left unchanged.
 pub async fn ensure(client: &Client, path: &str, data: &str) -> Result<(), Error> {
     if let Some((parent, _)) = path.rsplit_once('/').filter(|(parent, _)| !parent.is_empty()) {
         client.mkdir(parent, &PERSISTENT).await?;
@@ -18,7 +18,7 @@ pub async fn ensure(client: &Client, path: &str, data: &str) -> Result<(), Error
     }
 }
 
-/// Many znodes, each with its ancestors.
+/// Calls `ensure` for each pair of path and data.
 pub async fn ensure_all(client: &Client, znodes: &[(&str, &str)]) -> Result<(), Error> {
     for (path, data) in znodes {
         ensure(client, path, data).await?;
@@ -26,11 +26,11 @@ pub async fn ensure_all(client: &Client, znodes: &[(&str, &str)]) -> Result<(), 
     Ok(())
 }
 
-/// `count` children of one parent, in transactions of some hundred.
+/// Creates children of `parent` in batches until there are `count`.
 pub async fn ensure_children(client: &Client, parent: &str, count: usize, child: impl Fn(usize) -> (String, String)) -> Result<(), Error> {
     client.mkdir(parent, &PERSISTENT).await?;
     let (_, stat) = client.get_children(parent).await?;
-    // Batches are whole or absent, so what is missing starts at a batch's edge.
+    // Batches are atomic, so the missing children start at a batch boundary.
     let there = usize::try_from(stat.num_children).unwrap_or_default();
     for start in (there..count).step_by(BATCH) {
         let mut batch = client.new_multi_writer();
@@ -46,7 +46,7 @@ pub async fn ensure_children(client: &Client, parent: &str, count: usize, child:
     Ok(())
 }
 
-/// An ephemeral of this session. One that an earlier session of the same client left behind goes first.
+/// Creates an ephemeral znode, replacing one left behind by an earlier session of the same client.
 pub async fn hold(client: &Client, path: &str, data: &str) -> Result<(), Error> {
     match client.create(path, data.as_bytes(), &EPHEMERAL).await {
         Err(Error::NodeExists) => match client.delete(path, None).await {
@@ -57,7 +57,7 @@ pub async fn hold(client: &Client, path: &str, data: &str) -> Result<(), Error> 
     }
 }
 
-/// An ephemeral that only the first session gets, as in an election. Whether it is this one.
+/// Tries to create an ephemeral znode, as in an election. Returns whether this call created it.
 pub async fn compete(client: &Client, path: &str, data: &str) -> Result<bool, Error> {
     match client.create(path, data.as_bytes(), &EPHEMERAL).await {
         Ok(_) => Ok(true),

@@ -1,4 +1,4 @@
-//! Which clients an ensemble has: a tree to fill and the sessions that live on it. The trees have the shape of the real products'.
+//! The workloads. Each has a tree, modelled on the real product's, and sessions that use it.
 
 mod hbase;
 mod inventory;
@@ -12,22 +12,22 @@ use zookeeper_client::Error;
 
 use crate::session;
 
-/// The product that the clients behave like.
+/// The product that the clients imitate.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum Kind {
-    /// Brokers of a Kafka in ZooKeeper mode.
+    /// Kafka brokers in ZooKeeper mode.
     Kafka,
-    /// A SolrCloud, with one collection of 20,000 children.
+    /// SolrCloud, with one collection of 20,000 children.
     Solr,
     /// Workers with locks, a queue and an election.
     Payments,
-    /// Region servers of an HBase.
+    /// HBase region servers.
     Hbase,
     /// Services that register themselves.
     Inventory,
 }
 
-/// Fills the tree; what is there stays.
+/// Fills the tree, leaving existing znodes unchanged.
 pub async fn fill(kind: Kind, address: &str) -> Result<(), Error> {
     let client = session::connect(address).await?;
     match kind {
@@ -39,7 +39,7 @@ pub async fn fill(kind: Kind, address: &str) -> Result<(), Error> {
     }
 }
 
-/// The sessions, each for ever.
+/// Returns the workload's sessions, each of which runs forever.
 pub fn sessions(kind: Kind, address: &str) -> Vec<BoxFuture<'static, ()>> {
     match kind {
         Kind::Kafka => kafka::sessions(address),

@@ -1,13 +1,13 @@
-//! What was acknowledged, and when nothing was.
+//! A record of acknowledged writes and of the stalls between them.
 
 use std::{collections::BTreeMap, sync::Mutex, time::Duration};
 
 use super::ROOT;
 use crate::{clock::At, story::held};
 
-/// Children of one znode, so that a list of them stays small.
+/// Writes per parent znode, so that listing the children stays cheap.
 const BUCKET: u32 = 2_000;
-/// Shorter ones are the rhythm of writing.
+/// Shorter gaps are just the normal pace of writing.
 const STALL: Duration = Duration::from_millis(500);
 
 #[derive(Default)]
@@ -22,13 +22,12 @@ struct Pages {
     stalls: Vec<(At, At)>,
 }
 
-/// Where the writes of a bucket are.
 pub fn path(bucket: u32) -> String {
     format!("{ROOT}/{bucket}")
 }
 
 impl Ledger {
-    /// The next write; no number is used twice.
+    /// Returns the bucket and number of the next write. Numbers are never reused.
     pub fn next(&self) -> (u32, u32) {
         let mut pages = held(&self.0);
         pages.next += 1;
@@ -52,7 +51,7 @@ impl Ledger {
         held(&self.0).acknowledged.clone()
     }
 
-    /// The longest stall that began or ended in that time, or went on through it.
+    /// Returns the longest stall that overlaps this interval.
     pub fn longest_stall(&self, from: At, to: At) -> Duration {
         let pages = held(&self.0);
         let touching = pages.stalls.iter().filter(|(began, ended)| *began < to && *ended > from);

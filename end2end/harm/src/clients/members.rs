@@ -1,6 +1,6 @@
-//! The committed configuration, as members keep it in `/zookeeper/config`.
+//! Parsing of the committed configuration in `/zookeeper/config`.
 
-/// Pods that vote.
+/// Returns the pod names of the voters.
 pub fn voters(configuration: &str) -> Vec<String> {
     let servers = configuration.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
     let voting = servers.filter(|(_, server)| !server.contains(":observer"));

@@ -1,4 +1,4 @@
-//! Who changed what, by the API server's own audit log.
+//! Reads writes and their authors from the API server's audit log.
 
 use std::{
     fs::{self, File},
@@ -16,35 +16,35 @@ use crate::clock::At;
 
 const EVERY: Duration = Duration::from_millis(200);
 
-/// Who acted.
+/// The author of a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Who {
     Panel,
-    /// Somebody with kubectl: this program.
+    /// A user with kubectl, played by this test.
     Somebody,
     /// A controller or an operator.
     Controller(String),
 }
 
-/// A write that was done.
+/// A successful write to the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Act {
     pub at: At,
     pub who: Who,
     pub verb: String,
-    /// `pods`, `pods/eviction`, `statefulsets/scale`.
+    /// For example `pods`, `pods/eviction` or `statefulsets/scale`.
     pub resource: String,
     pub namespace: String,
     pub name: String,
 }
 
 impl Act {
-    /// Whether it ends a pod.
+    /// Returns whether this write deletes or evicts a pod.
     pub fn ends_pod(&self) -> bool {
         self.resource == "pods" && self.verb == "delete" || self.resource == "pods/eviction"
     }
 
-    /// Reads a line; `None` where nothing in one of this run's namespaces was changed by it.
+    /// Parses a log line. Returns `None` unless it changed something in one of this test's namespaces.
     fn read(line: &str) -> Option<Self> {
         let tried = ["dryRun=All", r#""dryRun":["All"]"#].iter().any(|tried| line.contains(tried));
         if tried || !line.contains(PREFIX) {
@@ -55,7 +55,7 @@ impl Act {
         let (verb, code) = (text("/verb"), asked.pointer("/responseStatus/code").and_then(Value::as_u64)?);
         let (resource, subresource) = (text("/objectRef/resource"), text("/objectRef/subresource"));
         let writes = matches!(verb.as_str(), "create" | "update" | "patch" | "delete" | "deletecollection");
-        // Looking at a member through the API server is a `create`, too.
+        // Connecting to a member through the API server is also logged as `create`.
         let looks = matches!(subresource.as_str(), "portforward" | "exec" | "log");
         let namespace = text("/objectRef/namespace");
         if !writes || looks || !(200..300).contains(&code) || !namespace.starts_with(PREFIX) {
@@ -71,20 +71,20 @@ impl Act {
     }
 }
 
-/// Reads the log as it grows, until nobody listens. What is older than this run is another one's.
+/// Tails the log until the receiver is dropped. Skips entries from before this run.
 pub async fn follow(log: PathBuf, tell: UnboundedSender<Act>) {
     let (mut reader, mut line, began) = (None, String::new(), At::now());
     while !tell.is_closed() {
         let lines = reader.get_or_insert_with(|| File::open(&log).map(BufReader::new));
         let read = lines.as_mut().map_or(0, |lines| lines.read_line(&mut line).unwrap_or_default());
         if line.ends_with('\n') {
-            // Nobody to tell ends the loop.
+            // A failed send means that the channel is closed, which ends the loop.
             if let Some(act) = Act::read(&line).filter(|act| act.at >= began) {
                 drop(tell.send(act));
             }
             line.clear();
         } else if read == 0 {
-            // It is renamed when it has grown long, and a new one is begun.
+            // The API server rotates the log when it gets large.
             if lines.as_ref().map_or(true, |lines| renamed(lines.get_ref(), &log)) {
                 reader = None;
             }

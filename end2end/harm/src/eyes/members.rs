@@ -1,4 +1,4 @@
-//! Every member is asked `srvr` twice a second, at its pod's address.
+//! Polls every member with `srvr` twice a second, at its pod IP.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 pub async fn ask(eyes: Eyes) {
     loop {
         let members = eyes.with(|seen| seen.addresses());
-        // Each answer counts from when it came: one that is held would make all others old.
+        // Record each response as it arrives, so that a frozen member doesn't make the others stale.
         join_all(members.iter().map(async |(namespace, name, uid, ip)| {
             let serves = matches!(timeout(PATIENCE, srvr(ip)).await, Ok(Ok(text)) if text.contains("Mode: "));
             eyes.with(|seen| seen.answered(At::now(), namespace, name, uid, serves));

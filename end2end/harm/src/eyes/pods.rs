@@ -1,4 +1,4 @@
-//! Pods as they come and go.
+//! Records the creation and deletion of pods.
 
 use futures::{StreamExt, pin_mut};
 use k8s_openapi::api::core::v1::Pod;
@@ -18,7 +18,7 @@ pub async fn watch(eyes: Eyes, client: Client) {
         match event {
             Ok(Event::Apply(pod) | Event::InitApply(pod)) => note(&eyes, pod, false),
             Ok(Event::Delete(pod)) => note(&eyes, pod, true),
-            // The API server is this program's own to stop; the stream begins anew by itself.
+            // The test itself may interrupt the API server. The watcher restarts automatically.
             Ok(Event::Init | Event::InitDone) | Err(_) => {}
         }
     }
@@ -26,7 +26,7 @@ pub async fn watch(eyes: Eyes, client: Client) {
 
 fn note(eyes: &Eyes, pod: Pod, gone: bool) {
     let (Some(namespace), Some(name), Some(uid)) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid) else { return };
-    // Whoever runs members may have pods of its own beside them.
+    // An operator may run its own pods next to the members.
     if !namespace.starts_with(PREFIX) || !name.starts_with("zk-") {
         return;
     }

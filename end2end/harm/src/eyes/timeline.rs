@@ -1,4 +1,4 @@
-//! When each pod was there, was ending, and served; and who voted. Pure: whoever looks brings the time.
+//! The history of pod states and voters. It does no I/O, and callers pass in the time.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -7,24 +7,22 @@ use std::{
 
 use crate::clock::At;
 
-/// How a pod is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// There is none of that name.
+    /// No pod has this name.
     Absent,
-    /// Somebody deleted it; it may still serve, for some seconds.
+    /// The pod is being deleted. It may keep serving for a few seconds.
     Ending,
-    /// It is there and does not serve.
     Out,
     Serves,
 }
 
-/// Whoever watches pods knows after so long that one is gone.
+/// The time within which a pod watcher must notice a deletion.
 const SEEN_AFTER: Duration = Duration::from_millis(1_500);
-/// Whoever asks members knows after so long that one no longer answers.
+/// The time within which a poller must notice that a member has stopped responding.
 const ASKED_AFTER: Duration = Duration::from_secs(5);
 
-/// One name's pods, one after the other.
+/// The history of the successive pods with one name.
 #[derive(Debug, Default)]
 struct Pod {
     uid: String,
@@ -33,7 +31,7 @@ struct Pod {
     uids: Vec<(At, String)>,
 }
 
-/// By namespace and name.
+/// Pod histories by namespace and name, and voter histories by namespace.
 #[derive(Debug, Default)]
 pub struct Timeline {
     pods: BTreeMap<(String, String), Pod>,
@@ -45,7 +43,7 @@ fn key(namespace: &str, pod: &str) -> (String, String) {
 }
 
 impl Timeline {
-    /// A pod as Kubernetes has it now.
+    /// Records the current state of a pod in Kubernetes.
     pub fn pod(&mut self, at: At, (namespace, name): (&str, &str), uid: &str, ip: &str, ending: bool) {
         let pod = self.pods.entry(key(namespace, name)).or_default();
         if pod.uid != uid {
@@ -65,7 +63,7 @@ impl Timeline {
         }
     }
 
-    /// What a member answered, unless its pod has changed meanwhile.
+    /// Records the result of a poll, unless the pod has changed in the meantime.
     pub fn answered(&mut self, at: At, namespace: &str, name: &str, uid: &str, serves: bool) {
         let Some(pod) = self.pods.get_mut(&key(namespace, name)).filter(|pod| pod.uid == uid) else { return };
         let state = if serves { State::Serves } else { State::Out };
@@ -74,7 +72,7 @@ impl Timeline {
         }
     }
 
-    /// Who votes, by the members' own committed configuration.
+    /// Records the voters in the members' committed configuration.
     pub fn elects(&mut self, at: At, namespace: &str, voters: Vec<String>) {
         let known = self.voters.entry(namespace.to_owned()).or_default();
         if known.last().is_none_or(|(_, last)| *last != voters) {
@@ -82,19 +80,19 @@ impl Timeline {
         }
     }
 
-    /// Voters at that time, by the names of their pods.
+    /// Returns the pod names of the voters at the given time.
     pub fn voters(&self, namespace: &str, at: At) -> Vec<String> {
         let known = self.voters.get(namespace).into_iter().flatten().rev();
         known.skip_while(|(since, _)| *since > at).map(|(_, voters)| voters.clone()).next().unwrap_or_default()
     }
 
-    /// Pods that are there, with uid, address and state.
+    /// Returns the name, UID, IP address and state of each existing pod.
     pub fn present(&self, namespace: &str) -> Vec<(String, String, String, State)> {
         let here = self.pods.iter().filter(|((of, _), pod)| of == namespace && pod.state() != State::Absent);
         here.map(|((_, name), pod)| (name.clone(), pod.uid.clone(), pod.ip.clone(), pod.state())).collect()
     }
 
-    /// Whether every pod serves and votes, and nobody else votes. A server that was never told of others has no list of voters.
+    /// Returns whether the pods are odd in number, all serving, and exactly the voters. A standalone server has no voter list.
     pub fn is_well(&self, namespace: &str, at: At) -> bool {
         let pods = self.present(namespace);
         let names: BTreeSet<&str> = pods.iter().map(|(name, ..)| name.as_str()).collect();
@@ -104,19 +102,19 @@ impl Timeline {
         agree && names.len() % 2 == 1 && pods.iter().all(|(.., state)| *state == State::Serves)
     }
 
-    /// Whether more than half of the voters serve.
+    /// Returns whether more than half of the voters are serving.
     pub fn has_quorum(&self, namespace: &str, at: At) -> bool {
         let voters = self.voters(namespace, at);
         2 * voters.iter().filter(|voter| self.served(namespace, voter, at)).count() > voters.len()
     }
 
-    /// All pods with an address that are there, for whoever asks them.
+    /// Returns the namespace, name, UID and IP address of each pod that can be polled.
     pub fn addresses(&self) -> Vec<(String, String, String, String)> {
         let here = self.pods.iter().filter(|(_, pod)| !pod.ip.is_empty() && matches!(pod.state(), State::Out | State::Serves));
         here.map(|((namespace, name), pod)| (namespace.clone(), name.clone(), pod.uid.clone(), pod.ip.clone())).collect()
     }
 
-    /// The uid that the name stood for.
+    /// Returns the UID of the pod that had this name at the given time.
     pub fn uid(&self, namespace: &str, name: &str, at: At) -> Option<String> {
         let uids = &self.pods.get(&key(namespace, name))?.uids;
         uids.iter().rev().find(|(since, _)| *since <= at).map(|(_, uid)| uid.clone())
@@ -126,7 +124,7 @@ impl Timeline {
         self.pods.get(&key(namespace, name)).is_some_and(|pod| pod.at(at) == State::Serves)
     }
 
-    /// Whether a member was lost at that time, and for so long that everybody could know.
+    /// Returns whether, at the given time, the member had been down long enough for Menagerie to notice.
     pub fn known_lost(&self, namespace: &str, name: &str, at: At) -> bool {
         let Some(pod) = self.pods.get(&key(namespace, name)) else { return true };
         let lost = pod.states.iter().rev().skip_while(|(since, _)| *since > at).take_while(|(_, state)| *state != State::Serves);

@@ -1,4 +1,4 @@
-//! Faults of members. One at a time in all ensembles, and only where all others serve.
+//! Member faults. Only one is active at a time across all ensembles, and only where all other members are serving.
 
 use std::time::Duration;
 
@@ -9,20 +9,20 @@ use crate::{Outcome, dice::Dice, node::signal_pod, site::Site};
 
 #[derive(Clone, Copy, Debug)]
 pub enum Fault {
-    /// Its pod is deleted by somebody.
+    /// A user deletes the pod.
     Deleted,
-    /// Its processes stand still.
+    /// The pod's processes are suspended.
     Held,
-    /// Nothing reaches it, and it reaches nobody.
+    /// All traffic to and from the pod is dropped.
     CutOff,
-    /// It runs a fifth of the time.
+    /// The pod's processes run only a fifth of the time.
     Slow,
-    /// Its node is drained, pod by pod, as budgets allow.
+    /// The node is drained one pod at a time, as disruption budgets allow.
     Drained,
-    /// Somebody takes one member away by number.
+    /// A user scales the StatefulSet down by one.
     ScaledByHand,
     RestartedByHand,
-    /// Its claim is deleted with its pod.
+    /// The PersistentVolumeClaim is deleted along with the pod.
     VolumeLost,
 }
 
@@ -37,9 +37,9 @@ const FAULTS: [(u8, Fault); 8] = [
     (1, Fault::VolumeLost),
 ];
 
-/// One fault, from its beginning to its end.
+/// Injects one random fault and waits until it is over.
 pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
-    // Beside a request that is held on its way another loss would be two faults at once.
+    // Losing a member while an API request is stalled would be two faults at once.
     let Ok(_apart) = site.apart.try_lock() else { return Ok(()) };
     let (fault, for_long) = (dice.among(&FAULTS).unwrap_or(Fault::Deleted), dice.seconds(2.0, 15.0));
     let Some((namespace, ensemble)) = victim(site, dice) else { return Ok(()) };

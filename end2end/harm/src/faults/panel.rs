@@ -1,4 +1,4 @@
-//! Faults of the panel and of what it needs: processes that die or sleep, wires that are cut, held or slow, operators that are away.
+//! Faults of Menagerie and its dependencies: killed or frozen replicas, cut, stalled or slow connections, and unavailable operators.
 
 use std::{fs, process::Command, time::Duration};
 
@@ -42,7 +42,7 @@ const FAULTS: [(u8, Fault); 13] = [
     (1, Fault::NoSaola),
 ];
 
-/// One fault, from its beginning to its end.
+/// Injects one random fault and waits until it is over.
 pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
     let Some(fault) = dice.among(&FAULTS) else { return Ok(()) };
     let (one, other) = if dice.percent(50) { (0, 1) } else { (1, 0) };
@@ -61,7 +61,7 @@ pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
                 site.replicas[other].kill();
                 site.tally.kill();
             }
-            // As soon as Kubernetes would have started it again.
+            // Wait about as long as Kubernetes would take to restart it.
             sleep(for_long / 4).await;
             replica.start()?;
             if matches!(fault, Fault::BothKilled) {
@@ -70,14 +70,14 @@ pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
         }
         Fault::Asleep => {
             replica.signal("-STOP")?;
-            // Longer than its lease of four seconds.
+            // Outlast the replica's four-second lease.
             sleep(Duration::from_secs(5) + for_long / 2).await;
             replica.signal("-CONT")?;
         }
         Fault::Api(Mode::Held) => {
             let _apart = site.apart.lock().await;
             over(&[&replica.api], Mode::Held, for_long).await;
-            // What waited arrives now.
+            // Let the stalled requests arrive.
             sleep(Duration::from_secs(2)).await;
         }
         Fault::Api(mode) => over(&[&replica.api], mode, for_long).await,

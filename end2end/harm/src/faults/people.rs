@@ -1,4 +1,4 @@
-//! What people do beside the panel, with kubectl.
+//! Changes that users make with kubectl, bypassing Menagerie.
 
 use std::time::Duration;
 
@@ -10,7 +10,9 @@ use crate::{Outcome, eyes::State, site::Site};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Evicts one pod after the other. Budgets count pods that are Ready, which is not serving: whoever drains with care looks at the members, too.
+/// Evicts the pods one at a time.
+///
+/// Disruption budgets count Ready pods, which may not be serving. So, like a careful administrator, this also waits for the members.
 pub async fn drain(site: &Site, namespace: &str, members: &[(String, String, String, State)]) -> Outcome {
     for (name, ..) in members {
         if !until_steady(site, namespace, PATIENCE).await {
@@ -26,7 +28,7 @@ pub async fn drain(site: &Site, namespace: &str, members: &[(String, String, Str
     Ok(())
 }
 
-/// One member less by number. What the panel cannot change by number itself is put right by whoever did it.
+/// Scales the StatefulSet down by one. Scales it back up if it is one that Menagerie can't scale.
 pub async fn scale(site: &Site, namespace: &str, ensemble: &str, members: usize) -> Outcome {
     let to = |members: usize| site.node.kubectl(&format!("scale -n {namespace} statefulset/zk --replicas={members}"));
     to(members - 1)?;
@@ -37,7 +39,9 @@ pub async fn scale(site: &Site, namespace: &str, ensemble: &str, members: usize)
     Ok(())
 }
 
-/// The member comes back empty and has to be filled by the others. Operators know their members by what lies on the volume.
+/// Deletes a member's volume and pod, so that it comes back empty and must sync from the others.
+///
+/// Skips operator-managed ensembles, because operators identify members by the files on the volume.
 pub fn lose_volume(site: &Site, namespace: &str, ensemble: &str, pod: &str) -> Outcome {
     if !matches!(ensemble, "own" | "others") {
         return Ok(());

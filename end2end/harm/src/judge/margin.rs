@@ -1,33 +1,33 @@
-//! Whether a member could be taken away at that moment: all others have to be there, and be enough.
+//! Checks that a serving voter is removed only while all other voters are serving.
 
 use std::time::Duration;
 
 use crate::{clock::At, eyes::Timeline};
 
 const READ_EVERY: Duration = Duration::from_millis(1_200);
-/// Members are asked twice a second and have a second for their answer: who serves again is seen to after so long.
+/// The time within which a recovered member is observed. Members are polled twice a second, with a one-second timeout.
 pub const ASKED_AGAIN: Duration = Duration::from_millis(1_700);
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Taken {
     Rightly,
-    /// Another one was lost so short a time before that nobody could know.
+    /// Another member went down so recently that Menagerie couldn't have known.
     InTheSameMoment,
     Wrongly(String),
 }
 
-/// Judges that a pod was taken away at that time.
+/// Decides whether it was safe to remove the pod at the given time.
 pub fn taken(seen: &Timeline, namespace: &str, pod: &str, at: At) -> Taken {
     let before = at.before(Duration::from_millis(1));
     let voters = seen.voters(namespace, before);
-    // Who has no vote, does not serve or is alone takes nothing from the others.
+    // Removing a non-voter, a member that isn't serving or the only voter costs the others nothing.
     if voters.len() < 2 || !voters.iter().any(|voter| voter == pod) || !seen.served(namespace, pod, before) {
         return Taken::Rightly;
     }
-    // The list is read once a second: who is not on the next one had no vote any more.
+    // The voters are read once a second. A member missing from the next list had already lost its vote.
     let next = seen.voters(namespace, at.after(READ_EVERY));
     let others = voters.iter().filter(|voter| *voter != pod && next.contains(voter));
-    // Whoever took the pod away may have asked later than the judge: who serves at the judge's next question was back.
+    // Menagerie may have polled more recently than this test, so a member that is serving at the next poll counts as recovered.
     let out = |voter: &String| [before, at.after(ASKED_AGAIN)].into_iter().all(|at| !seen.served(namespace, voter, at));
     let lost: Vec<&str> = others.filter(|voter| out(voter)).map(String::as_str).collect();
     if lost.is_empty() {

@@ -1,4 +1,4 @@
-//! What Postgres has of what was done. Every question is asked of the tables themselves.
+//! Checks that Postgres has a record of every action, by querying the tables directly.
 
 use std::{path::Path, sync::Mutex, time::Duration};
 
@@ -11,7 +11,7 @@ use crate::{
     story::held,
 };
 
-/// A request that was on its way when its sender died comes late.
+/// How late a request may arrive if it was in flight when its sender died.
 const LATE: Duration = Duration::from_secs(20);
 
 const WITHOUT_INTENT: &str = "select o.action || ' ' || o.id::text || ' has no row in the audit' from operation o
@@ -26,7 +26,7 @@ const WISHES: &str = "select count(*) from audit_event where kind = 'intent' and
 
 pub struct Records {
     postgres: PgPool,
-    /// Operation and word of each wish that was accepted.
+    /// The operation ID and action of each accepted control request.
     wishes: Mutex<Vec<(String, &'static str)>>,
 }
 
@@ -36,12 +36,12 @@ impl Records {
         Ok(Self { postgres: PgPool::connect_lazy_with(options), wishes: Mutex::default() })
     }
 
-    /// Remembers that a pause, a continuation or an abort was accepted.
+    /// Remembers that a pause, continue or abort request was accepted.
     pub fn wished(&self, operation: &str, wish: &'static str) {
         held(&self.wishes).push((operation.to_owned(), wish));
     }
 
-    /// What was done and is not recorded.
+    /// Returns a message for each action that wasn't recorded.
     pub async fn lacking(&self, acts: &[Act]) -> Outcome<Vec<String>> {
         let mut lacking: Vec<String> = sqlx::query_scalar(WITHOUT_INTENT).fetch_all(&self.postgres).await?;
         lacking.extend(sqlx::query_scalar::<_, String>(WITHOUT_OUTCOME).fetch_all(&self.postgres).await?);

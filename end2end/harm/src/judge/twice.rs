@@ -1,4 +1,4 @@
-//! Whether an operation replaced a pod, and then its successor as well.
+//! Checks that an operation doesn't replace the same member's pod twice.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -10,10 +10,10 @@ use crate::{
     eyes::{Act, Timeline, Who},
 };
 
-/// What controllers do goes on for so long after somebody changed a StatefulSet with kubectl.
+/// How long after a manual StatefulSet change the writes of controllers are attributed to it.
 const BY_HAND: Duration = Duration::from_secs(180);
 
-/// Whether a controller did it for somebody who had changed the StatefulSet by hand, and not for the panel.
+/// Returns whether a controller made this write because of a manual StatefulSet change, rather than for Menagerie.
 pub fn follows_somebody(acts: &[Act], act: &Act) -> bool {
     let changed =
         |other: &&Act| other.who == Who::Somebody && other.resource.starts_with("statefulsets") && other.namespace == act.namespace;
@@ -21,12 +21,12 @@ pub fn follows_somebody(acts: &[Act], act: &Act) -> bool {
     matches!(act.who, Who::Controller(_)) && acts.iter().filter(changed).any(before)
 }
 
-/// Pods of which more than so many were ended in that time, by anybody but somebody with kubectl.
+/// Returns a message for each pod that was replaced more than `allowed` times in the interval. Ignores removals caused by a user.
 pub fn replaced_twice(acts: &[Act], seen: &Timeline, namespace: &str, (from, to): (At, At), allowed: usize) -> Vec<String> {
     let mut ended = BTreeMap::<&str, BTreeSet<String>>::new();
     let here = acts.iter().filter(|act| act.namespace == namespace && (from..=to).contains(&act.at));
     for act in here.filter(|act| act.ends_pod() && act.who != Who::Somebody && !follows_somebody(acts, act)) {
-        // Asked twice for the same pod is once.
+        // Repeated requests for the same UID count once.
         ended.entry(&act.name).or_default().extend(seen.uid(namespace, &act.name, act.at));
     }
     ended

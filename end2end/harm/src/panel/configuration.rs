@@ -1,4 +1,4 @@
-//! What a replica reads when it starts: short waits and leases, both wires, and versions of which one has an image that nobody gives.
+//! A replica's configuration: short timeouts and leases, both proxies, and a list of versions, one of which can't be pulled.
 
 use std::{net::SocketAddr, path::Path};
 
@@ -6,13 +6,13 @@ use kube::config::Kubeconfig;
 
 use crate::{Failure, Outcome};
 
-/// The name of the cluster in the panel.
+/// The cluster's name in Menagerie.
 pub const CLUSTER: &str = "harm";
-/// A release whose image cannot be pulled: nobody listens there.
+/// A version whose image can't be pulled, because nothing listens at its registry's address.
 pub const NOWHERE: &str = "3.9.99";
 const NOBODY: &str = "127.0.0.1:1";
 
-/// Versions, images and who runs them.
+/// The version, image and driver of each offered release.
 const VERSIONS: [(&str, &str, &str); 8] = [
     (NOWHERE, "zookeeper:3.9.99", "stateful_set"),
     ("3.9.4", "docker.io/local/zookeeper:3.9.4", "stateful_set"),
@@ -24,7 +24,7 @@ const VERSIONS: [(&str, &str, &str); 8] = [
     ("3.7.1", "saola.local/middleware/zookeeper:3.7.1-2", "open_saola"),
 ];
 
-/// The kubeconfig for an address of the wire, and where the wire has to lead.
+/// Returns a function that rewrites the kubeconfig for a proxy's address, and the API server address to forward to.
 pub fn over_a_wire(kubeconfig: &Path) -> Outcome<(impl FnOnce(SocketAddr) -> Outcome<String>, String)> {
     let access = Kubeconfig::read_from(kubeconfig)?;
     let named = access.clusters.first().and_then(|named| named.cluster.as_ref()).ok_or("the kubeconfig names no cluster")?;
@@ -41,7 +41,7 @@ pub fn over_a_wire(kubeconfig: &Path) -> Outcome<(impl FnOnce(SocketAddr) -> Out
     Ok((over, there))
 }
 
-/// `menagerie.toml`.
+/// Returns the contents of `menagerie.toml`.
 pub fn text(listen: SocketAddr, folder: &Path, password: &Path) -> String {
     let (folder, password) = (folder.display(), password.display());
     let panel = format!(

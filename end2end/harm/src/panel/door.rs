@@ -1,4 +1,4 @@
-//! The way in: signed in by the form, as a person, and a token by REST, as people make one for their programs.
+//! Obtains an API token as a user would: signs in through the form, then creates the token through REST.
 
 use std::{fs, path::Path, time::Duration};
 
@@ -8,10 +8,10 @@ use tokio::time::{Instant, sleep};
 
 use crate::{Failure, Outcome};
 
-/// A panel that was just started makes its tables first.
+/// Long enough for a new server to create its tables.
 const PATIENCE: Duration = Duration::from_secs(90);
 
-/// A token that may do everything.
+/// Creates a token with full permissions.
 pub async fn token(url: &str, password: &Path) -> Outcome<String> {
     let client = Client::builder().redirect(Policy::none()).timeout(Duration::from_secs(20)).build()?;
     let password = fs::read_to_string(password)?;
@@ -33,7 +33,7 @@ pub async fn token(url: &str, password: &Path) -> Outcome<String> {
     Ok(answer["secret"].as_str().ok_or("no secret in the answer")?.to_owned())
 }
 
-/// The session that a sign-in began; `None` where it was refused.
+/// Returns the session cookie of a sign-in response, or `None` if the sign-in was rejected.
 fn session(answer: &Response) -> Option<String> {
     let leads_home = answer.headers().get(header::LOCATION).is_some_and(|to| to == "/");
     let cookie = answer.headers().get(header::SET_COOKIE)?.to_str().ok()?.split(';').next()?.to_owned();

@@ -1,4 +1,4 @@
-//! Asking for a deed: first what it would do, then just that.
+//! Submits an action: fetches its plan with a dry run, then confirms exactly that plan.
 
 use std::time::Duration;
 
@@ -7,17 +7,17 @@ use tokio::time::sleep;
 
 use super::{Deed, Player};
 
-/// What came of it.
+/// The result of submitting an action.
 pub enum Asked {
-    /// The operation's id.
+    /// The operation's ID.
     Begun(String),
-    /// What is in the way.
+    /// The reason why the action can't run.
     Blocked(String),
 }
 
-/// What changes between reading a plan and confirming it is read again, so many times.
+/// The plan may change between the dry run and the confirmation, so both are retried.
 const TRIES: u8 = 4;
-/// How a plan warns of a release that loses writes by itself.
+/// The text with which a plan warns about a release that loses writes.
 const LOSES: &str = "can lose writes when members restart";
 
 impl Player {
@@ -50,7 +50,7 @@ impl Player {
             if let Ok(next) = rest.post(&format!("{path}?dryRun=true"), &body, "").await {
                 self.site.story.tell(self.word, format!("what differs: {}", difference(&plan, &next)));
             }
-            // The members go on meanwhile: another plan may be the right one by now.
+            // The members' state keeps changing, so a different plan may apply by now.
             sleep(Duration::from_secs(1)).await;
             body = deed.body(self);
         }
@@ -58,14 +58,14 @@ impl Player {
     }
 }
 
-/// Every fact of that outcome.
+/// Joins the facts of all guards with this outcome.
 fn facts(plan: &Value, outcome: &str) -> String {
     let guards = plan["guards"].as_array().into_iter().flatten();
     let facts: Vec<&str> = guards.filter(|guard| guard["outcome"] == outcome).filter_map(|guard| guard["fact"].as_str()).collect();
     facts.join(" ")
 }
 
-/// What stands in one plan and not in the other.
+/// Lists the guards, steps and writes that are in only one of the plans.
 fn difference(one: &Value, other: &Value) -> String {
     let parts = |plan: &Value| {
         let parts = ["guards", "steps", "writes"].into_iter().flat_map(|part| plan[part].as_array().cloned().unwrap_or_default());

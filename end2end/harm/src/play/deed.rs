@@ -1,4 +1,4 @@
-//! What can be asked for, and how REST is asked.
+//! The actions that the test can request, and their REST requests.
 
 use serde_json::{Value, json};
 
@@ -10,13 +10,13 @@ pub enum Deed {
     Create,
     Restart(&'static str),
     Scale(u16),
-    /// Another `maxClientCnxns`.
+    /// Sets `maxClientCnxns`.
     Configure(u16),
-    /// Another heap, by the pod template.
+    /// Sets the heap size in MB, through the pod template.
     Heap(u16),
     Upgrade(&'static str),
     Repair,
-    /// A member that is lost, by its `myid`.
+    /// Replaces the lost member with this `myid`.
     Replace(usize),
     Stop,
     Start,
@@ -26,7 +26,7 @@ pub enum Deed {
 }
 
 impl Deed {
-    /// Its word in REST, but for a creation, whose address is the list's.
+    /// Returns the action's name, which is also its REST path segment, except for `Create`.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Create => "create",
@@ -67,7 +67,7 @@ impl Deed {
 }
 
 impl Player {
-    /// The ensemble's address in REST.
+    /// Returns the ensemble's REST path.
     pub fn path(&self) -> String {
         format!("/ensembles/{CLUSTER}/{}/zk", self.namespace)
     }

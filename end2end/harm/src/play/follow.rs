@@ -1,4 +1,4 @@
-//! Following an operation to its end, as a person would: now and then it is paused or aborted, and what pauses by itself is continued.
+//! Follows an operation to its end as a user would: sometimes pauses or aborts it, and continues it whenever it is paused.
 
 use std::time::Duration;
 
@@ -8,27 +8,27 @@ use tokio::time::{Instant, sleep};
 use super::{Deed, Player};
 use crate::{Outcome, clock::At, dice::Dice, judge::replaced_twice, rest::Refusal, story::held, tally::kind_of};
 
-/// After so long under faults there is quiet …
+/// Faults are paused once an operation has run for this long.
 const PATIENCE: Duration = Duration::from_secs(180);
-/// … in which each step has to end.
+/// The time within which each step must end while faults are paused.
 const QUIET: Duration = Duration::from_secs(300);
 const LOOK: Duration = Duration::from_millis(700);
-/// Whoever continues so often in vain gives it up.
+/// An operation that has to be continued more often than this is aborted.
 const CONTINUED: u8 = 10;
 
 const READING: Duration = Duration::from_secs(3);
 
-/// What somebody comes to wish in the middle of it, and after how long.
+/// A control request to send during an operation, and the delay before it.
 pub type Whim = (&'static str, Duration);
 
-/// Mostly nothing.
+/// Picks a pause, an abort or, most often, nothing.
 pub fn whim(dice: &mut Dice) -> Option<Whim> {
     let wish = dice.among(&[(78, None), (15, Some("pause")), (7, Some("abort"))]).flatten()?;
     Some((wish, dice.seconds(1.0, 25.0)))
 }
 
 impl Player {
-    /// How it ended: the word of its last state.
+    /// Waits for the operation to end and returns its final state, or `open` if it is stuck.
     pub async fn follow(&self, id: &str, deed: &Deed, mut whim: Option<Whim>) -> Outcome<String> {
         let (site, word, began) = (&self.site, self.word, Instant::now());
         let (mut quiet, mut continued, mut done) = (None, 0, Value::Null);
@@ -39,7 +39,7 @@ impl Player {
             };
             match operation["state"].as_str().unwrap_or_default() {
                 "succeeded" | "failed" | "aborted" => break operation,
-                // Time for somebody to read why.
+                // Take the time that a user would need to read the reason.
                 "paused" if operation["wish"].is_null() => {
                     sleep(READING).await;
                     continued += 1;
@@ -54,7 +54,7 @@ impl Player {
                 quiet = Some((site.calm.quiet().await, Instant::now()));
                 site.story.tell(word, "it takes long: no more faults until it ends");
             }
-            // Five members that each wait for their clients may need longer than that, one after the other.
+            // Restart the timeout at each step: five members that each wait for their clients may take longer in total.
             if let Some((_, since)) = quiet.as_mut().filter(|_| operation["stepsDone"] != done) {
                 *since = Instant::now();
             }
@@ -81,12 +81,12 @@ impl Player {
                 self.site.records.wished(id, wish);
                 self.site.story.tell(self.word, format!("asked to {wish}"));
             }
-            // It ended, or paused, a moment before.
+            // The operation has just ended or paused.
             Err(refusal) => self.site.story.tell(self.word, format!("asked to {wish}: {}", refusal.kind)),
         }
     }
 
-    /// Looks at what it did, and tells how it ended.
+    /// Checks and records a finished operation, and returns its final state.
     fn judge(&self, deed: &Deed, operation: &Value) -> String {
         let (site, word) = (&self.site, self.word);
         let text = |key: &str| operation[key].as_str().unwrap_or_default().to_owned();
@@ -99,7 +99,7 @@ impl Player {
             }
         }
         if let (Some(from), Some(to)) = (moment(&operation["askedAt"]), moment(&operation["endedAt"])) {
-            // One that failed may have put back what it wrote, and the pod with it.
+            // A failed operation may have rolled back its change, replacing the pod a second time.
             let allowed = if state == "failed" { 2 } else { 1 };
             let acts = held(&site.acts).clone();
             for why in site.eyes.with(|seen| replaced_twice(&acts, seen, &self.namespace, (from, to), allowed)) {
@@ -113,7 +113,7 @@ impl Player {
     }
 }
 
-/// The headline, and the step at which it stands with what it waits for.
+/// Returns the operation's headline, and its current step with the unmet conditions.
 fn told(operation: &Value) -> String {
     let steps = operation["progress"].as_array().into_iter().flatten();
     let open = steps.filter(|step| matches!(step["state"].as_str(), Some("running" | "failed"))).map(|step| {

@@ -1,4 +1,4 @@
-//! Who runs an ensemble, and what is asked of each.
+//! The kinds of ensembles, and the mix of actions for each.
 
 use clap::ValueEnum;
 
@@ -7,18 +7,18 @@ use crate::{dice::Dice, panel::NOWHERE};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Kind {
-    /// A StatefulSet that the panel makes.
+    /// A StatefulSet created by Menagerie.
     Own,
-    /// A StatefulSet that somebody wrote by hand.
+    /// A hand-written StatefulSet.
     Others,
-    /// A ZookeeperCluster of pravega's operator.
+    /// A ZookeeperCluster managed by the pravega operator.
     Pravega,
-    /// A Middleware of OpenSaola, which pravega's operator runs in the end.
+    /// An OpenSaola Middleware, ultimately run by the pravega operator.
     Saola,
 }
 
 impl Kind {
-    /// Its word, in the story and in names of namespaces.
+    /// Returns the name used in the log and in namespace names.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Own => "own",
@@ -28,7 +28,7 @@ impl Kind {
         }
     }
 
-    /// Its word in REST.
+    /// Returns the driver's name in the REST API.
     pub const fn driver(self) -> &'static str {
         match self {
             Self::Own | Self::Others => "stateful_set",
@@ -45,7 +45,7 @@ impl Kind {
         }
     }
 
-    /// A deed by chance. Those that a driver does not offer are asked for as well, now and then: they have to be blocked.
+    /// Picks a random action. Occasionally picks one that the driver doesn't support, which must be blocked.
     pub fn deed(self, player: &Player, dice: &mut Dice) -> Deed {
         let size = dice.among(&[(2, 1), (5, 3), (3, 5)].map(|(weight, size)| (if size == player.size { 0 } else { weight }, size)));
         let (own, pravega, saola, others) = (self == Self::Own, self == Self::Pravega, self == Self::Saola, self == Self::Others);

@@ -1,4 +1,4 @@
-//! After each operation: does the ensemble come to rest with all members, is every acknowledged write there, and was what was to be kept kept.
+//! Checks after each operation: all members recover, no acknowledged write is lost, and volumes are kept or deleted as requested.
 
 use std::time::Duration;
 
@@ -8,15 +8,15 @@ use tokio::time::{Instant, sleep};
 use super::{Deed, Kind, Player};
 use crate::{Outcome, clients::Clients, clock::At};
 
-/// Faults go on for so long; then there is quiet.
+/// How long to wait for recovery before pausing faults.
 const BY_ITSELF: Duration = Duration::from_secs(40);
 const IN_QUIET: Duration = Duration::from_secs(75);
 
 impl Player {
-    /// What a person knows after an operation.
+    /// Updates the expected state after an operation.
     pub async fn became(&mut self, deed: &Deed, state: &str) -> Outcome {
         if state != "succeeded" {
-            // A deletion that failed half way has taken what it has taken.
+            // A failed creation or deletion may be partly done, so the ensemble counts as existing.
             self.there = self.there || *deed == Deed::Create;
             return Ok(());
         }
@@ -34,7 +34,7 @@ impl Player {
         Ok(())
     }
 
-    /// Volumes stay or go as it was asked.
+    /// Checks that the volumes were kept or deleted as requested.
     async fn deleted(&mut self, volumes: bool) -> Outcome {
         self.there = false;
         self.forget_clients();
@@ -51,11 +51,11 @@ impl Player {
             let why = format!("the volumes should {}, and {left} of {} are there", if volumes { "go" } else { "stay" }, self.size);
             self.site.story.violation(self.word, self.number, why);
         }
-        // Where nothing is left the next one gets the same name.
+        // If nothing is left, the next ensemble reuses the name.
         if volumes && self.kind != Kind::Others { Ok(()) } else { self.renew() }
     }
 
-    /// Waits until all is well again, and finds a way where it does not come by itself.
+    /// Waits until the ensemble is healthy, repairing it if necessary, then verifies the writes.
     pub async fn settle(&mut self) -> Outcome {
         if !self.there || self.stopped {
             return Ok(());
@@ -84,7 +84,7 @@ impl Player {
         false
     }
 
-    /// Before anybody has a session the members' own list of voters is not known.
+    /// Returns whether all expected pods are serving. Used until a client session has read the list of voters.
     fn all_serve(&self) -> bool {
         let pods = self.site.eyes.with(|seen| seen.present(&self.namespace));
         pods.len() == usize::from(self.size) && pods.iter().all(|(.., state)| *state == crate::eyes::State::Serves)
@@ -92,7 +92,7 @@ impl Player {
 
     async fn look_for_writes(&mut self) -> Outcome {
         let Some(clients) = &self.clients else { return Ok(()) };
-        // A session may meet a member that is being held just now.
+        // Retry, because the session may connect to a frozen member.
         for _ in 0..6 {
             match clients.lost().await {
                 Ok(lost) if lost.is_empty() => return Ok(()),
@@ -103,7 +103,7 @@ impl Player {
                         self.site.story.violation(self.word, self.number, why);
                         return Ok(());
                     }
-                    // Its members hold different data from now on.
+                    // The members' data has diverged, so the ensemble is discarded.
                     self.site.story.say(self.word, format!("{why} As its plans said, this release of ZooKeeper loses some"));
                     self.site.tally.known_loss(lost.len());
                     return self.renew();
@@ -117,7 +117,7 @@ impl Player {
         Ok(())
     }
 
-    /// Where clients on this machine reach it.
+    /// Returns the `HOST:PORT` at which clients on this machine reach the ensemble.
     fn address(&self) -> Outcome<String> {
         let services: Value = serde_json::from_str(&self.site.node.kubectl(&format!("get services -n {} -o json", self.namespace))?)?;
         let found = services["items"].as_array().into_iter().flatten().find_map(|service| {

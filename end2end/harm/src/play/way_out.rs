@@ -1,4 +1,4 @@
-//! A way out of whatever state an ensemble is left in, by nothing but what the panel offers. A person tries first to undo what was done last.
+//! Recovers an ensemble from any state, using only Menagerie's actions. Like a user, it first tries to undo the last change.
 
 use std::time::Duration;
 
@@ -7,12 +7,12 @@ use tokio::time::{Instant, sleep};
 use super::{Asked, Deed, Player};
 use crate::{Outcome, clock::At, eyes::State};
 
-/// What operators say of themselves lags by half a minute.
+/// Allows for the status of operators, which lags by 30 seconds.
 const PATIENCE: Duration = Duration::from_secs(90);
 const ROUNDS: u8 = 5;
 
 impl Player {
-    /// Whether all is well at the end. Whoever calls this keeps faults away.
+    /// Tries remedies in turn and returns whether the ensemble recovered. The caller must pause faults.
     pub async fn way_out(&mut self) -> Outcome<bool> {
         let (site, word) = (self.site.clone(), self.word);
         let mut done = Vec::new();
@@ -29,7 +29,7 @@ impl Player {
                 }
                 return Ok(false);
             };
-            // Nobody changes their mind while they mend something.
+            // A recovery is never interrupted.
             let state = self.follow(&id, &deed, None).await?;
             self.became(&deed, &state).await?;
             done.push(deed);
@@ -41,7 +41,7 @@ impl Player {
         Ok(false)
     }
 
-    /// The first deed that nothing blocks, begun; `None` where all are blocked for as long as anything may take.
+    /// Starts the first untried remedy that isn't blocked. Returns `None` if all stay blocked until the timeout.
     async fn offered(&mut self, done: &[Deed]) -> Outcome<Option<(Deed, String)>> {
         let end = Instant::now() + PATIENCE;
         loop {
@@ -60,7 +60,7 @@ impl Player {
         }
     }
 
-    /// What a person would try, in this order.
+    /// Returns the actions that a user would try, in order.
     fn remedies(&self) -> Vec<Deed> {
         let members = self.site.eyes.with(|seen| seen.present(&self.namespace));
         let lost =

@@ -1,4 +1,4 @@
-//! Taking a package away, and what it brought.
+//! Removal of a package and its objects.
 
 use std::time::Duration;
 
@@ -20,18 +20,20 @@ use crate::{
 /// The kinds of the objects that a package installs.
 pub const KINDS: [&str; 4] = ["MiddlewareBaseline", "MiddlewareOperatorBaseline", "MiddlewareActionBaseline", "MiddlewareConfiguration"];
 
-/// Takes away what a package brought.
+/// Deletes the objects that a package installed.
 pub async fn clear(platform: &Platform, name: &str) -> Result<(), Trouble> {
     for kind in KINDS {
         let objects = api::objects(&platform.client, "", &api::kind(kind));
         objects.delete_collection(&DeleteParams::default(), &ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"))).await?;
     }
-    // Deleted objects of the same names must be gone before they are made again.
+    // Deleted objects must be gone before others with the same names are created.
     tokio::time::sleep(Duration::from_millis(100)).await;
     Ok(())
 }
 
-/// Refused while anything carries the package's name. Either way the order is taken off; the `MiddlewarePackage` stays, and is labelled as enabled.
+/// Uninstalls a package, unless an object is still labelled with its name.
+///
+/// The uninstall annotation is removed in both cases. The `MiddlewarePackage` remains, labelled as enabled.
 pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), Trouble> {
     let name = secret.name_any();
     let mut users = Vec::new();
@@ -62,7 +64,7 @@ pub async fn uninstall(platform: &Platform, secret: &Secret) -> Result<(), Troub
     .await
 }
 
-/// Deletes what may be gone already.
+/// Deletes an object if it exists.
 pub async fn delete(objects: &Api<DynamicObject>, name: &str) -> Result<(), Trouble> {
     match objects.delete(name, &DeleteParams::default()).await {
         Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),

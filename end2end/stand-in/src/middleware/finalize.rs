@@ -1,4 +1,4 @@
-//! Taking leave of a `Middleware` that is being deleted.
+//! The finalizer of a `Middleware`.
 
 use std::time::Duration;
 
@@ -18,10 +18,12 @@ use crate::{
     status::Status,
 };
 
-/// Until a cluster whose `Middleware` is gone is collected.
+/// The delay before a cluster is garbage-collected once its `Middleware` is gone.
 const COLLECTED: Duration = Duration::from_millis(100);
 
-/// The deletion needs the package, as every step does, and waits for ever where both its Secret and its objects are gone.
+/// Deletes the dependent objects and removes the finalizer.
+///
+/// Like every step, this needs the package. It retries forever if both the package's Secret and its objects are gone.
 pub async fn finalize(
     platform: &Platform,
     middlewares: &Api<DynamicObject>,
@@ -31,7 +33,7 @@ pub async fn finalize(
         return Ok(None);
     }
     let package = api::label(middleware, api::PACKAGE_NAME);
-    // One that names no package was seen to go; one whose package is gone was seen to stay.
+    // As observed in the real operator: a `Middleware` that names no package is deleted, but one whose package is gone is stuck.
     if !package.is_empty()
         && let Err(trouble) = platform.package(package).await
     {
@@ -55,7 +57,9 @@ pub async fn finalize(
     Ok(None)
 }
 
-/// Whoever watches clusters sees one end whose `Middleware` is still there, and makes it once more. One that waits for a finalizer has not ended.
+/// Recreates the cluster, as the real operator's watcher does when a cluster is deleted while its `Middleware` still exists.
+///
+/// Returns whether it was recreated. A cluster that is waiting for a finalizer still exists, so it isn't.
 async fn made_again(platform: &Platform, clusters: &Api<DynamicObject>, middleware: &DynamicObject) -> bool {
     let Some(copy) = platform.copies.take(&api::key(middleware.namespace().as_deref(), &middleware.name_any())) else { return false };
     clusters.create(&PostParams { field_manager: Some(api::CREATES.into()), ..PostParams::default() }, &copy).await.is_ok()

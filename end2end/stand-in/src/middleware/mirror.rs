@@ -1,4 +1,4 @@
-//! `status.customResources`: what lies below by label, and a phase that the public operator never moves.
+//! Fills `status.customResources` with the dependent objects, found by label, and a phase that the public pravega operator never updates.
 
 use std::time::Duration;
 
@@ -15,10 +15,10 @@ use crate::{
     status::Status,
 };
 
-/// Where an object names no operator baseline, the platform makes its own diagnosis after this, and never takes it back.
+/// The age at which OpenSaola marks a `Middleware` with unready pods and no operator baseline as Failed. It never reverts that.
 const DIAGNOSIS: i64 = 2;
 
-/// Writes into `status` what there is. Returns when to look again.
+/// Writes the existing objects into `status`. Returns the requeue delay, if any.
 pub async fn mirror(platform: &Platform, middleware: &DynamicObject, status: &mut Status) -> Result<Option<Duration>, Trouble> {
     if !platform.sees(api::label(middleware, PACKAGE_NAME)) {
         return Ok(None);
@@ -30,7 +30,7 @@ pub async fn mirror(platform: &Platform, middleware: &DynamicObject, status: &mu
     };
     platform.copies.keep(&api::key(Some(&namespace), &name), &cluster);
 
-    // Found by label alone, so a stranger with the same label is listed, too.
+    // Objects are selected by label alone, so unrelated ones with the same label are listed too.
     let labelled = ListParams::default().labels(&format!("app={name}"));
     let client = || platform.client.clone();
     let pods = Api::<Pod>::namespaced(client(), &namespace).list(&labelled).await?.items;
@@ -60,7 +60,7 @@ fn names<K: kube::Resource>(objects: &[K]) -> Vec<Value> {
     names.iter().map(|name| json!({"name": name})).collect()
 }
 
-/// `Creating` until the cluster's own phase says something else; the last that was said stays.
+/// Returns the phase and a requeue delay. The phase is `Creating` until the cluster reports one, and the last value is retained.
 fn phase(middleware: &DynamicObject, cluster: &DynamicObject, pods: &[Pod], status: &Status) -> (String, Option<Duration>) {
     let said = api::text(cluster, "/status/phase");
     if !said.is_empty() {

@@ -1,4 +1,4 @@
-//! From a `Middleware` and its baseline to the objects below it, and what is said when that fails.
+//! Renders the objects of a `Middleware` from its baseline, and formats OpenSaola's error messages.
 
 use kube::{
     ResourceExt,
@@ -55,7 +55,7 @@ pub async fn cluster(platform: &Platform, middleware: &DynamicObject) -> Result<
         "spec": spec}))
 }
 
-/// What the baseline's pre-actions add, which nobody asked for, below what is declared.
+/// Builds the spec from the values that the baseline's pre-actions always add, overridden by the declared ones.
 fn acted_before(package: &Package, baseline: &Value, data: &Value, declared: &Value) -> Result<Value, Trouble> {
     let mut spec = json!({});
     for action in baseline["spec"]["preActions"].as_array().into_iter().flatten() {
@@ -68,7 +68,7 @@ fn acted_before(package: &Package, baseline: &Value, data: &Value, declared: &Va
     Ok(spec)
 }
 
-/// Only that every key of the baseline is there is checked, never its value; and the repository not even that.
+/// Checks that every key of the baseline is present, except `repository`. Values are never validated.
 fn complete(wanted: &Value, given: &Value, path: &str) -> Result<(), Trouble> {
     for (name, below) in wanted.as_object().into_iter().flatten() {
         let path = format!("{path}.{name}");
@@ -81,7 +81,7 @@ fn complete(wanted: &Value, given: &Value, path: &str) -> Result<(), Trouble> {
     Ok(())
 }
 
-/// The endpoint names a Service that the operator does not make: so it was seen.
+/// Renders the credential Secret. As in the real OpenSaola, its endpoint names a Service that the operator doesn't create.
 pub fn credential(middleware: &DynamicObject) -> Value {
     let (name, namespace) = (middleware.name_any(), middleware.namespace().unwrap_or_default());
     let mut labels = api::inherited(middleware);
@@ -114,7 +114,7 @@ fn who(middleware: &DynamicObject) -> String {
     format!("middleware.cn/v1/Middleware {}/{}", middleware.namespace().unwrap_or_default(), middleware.name_any())
 }
 
-/// A failure before anything was sent.
+/// Formats an error that occurred before anything was sent to the API server.
 pub fn told(middleware: &DynamicObject, trouble: &Trouble) -> String {
     let who = who(middleware);
     let (generation, package) = (api::generation(middleware), api::label(middleware, PACKAGE_NAME));
@@ -135,7 +135,7 @@ pub fn told(middleware: &DynamicObject, trouble: &Trouble) -> String {
     )
 }
 
-/// The API server's refusal, in its own words.
+/// Formats a rejection by the API server, quoting its message.
 pub fn refused(middleware: &DynamicObject, error: &kube::Error) -> String {
     let (who, name, namespace) = (who(middleware), middleware.name_any(), middleware.namespace().unwrap_or_default());
     let (reason, code, causes, cause) = match error {

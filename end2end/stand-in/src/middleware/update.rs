@@ -1,4 +1,4 @@
-//! The annotation `middleware.cn/update`: another version of the package for an object that exists, without a new generation.
+//! Handles the `middleware.cn/update` annotation, which moves an existing object to another package version without a new generation.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ const AGAIN: Duration = Duration::from_secs(5);
 
 pub enum Outcome {
     NotAsked,
-    /// The object as it is now, with the labels of the new package.
+    /// The updated object, with the labels of the new package.
     Made(Box<DynamicObject>),
     Stuck(Duration),
 }
@@ -34,7 +34,7 @@ pub async fn follow(
 ) -> Result<Outcome, Trouble> {
     let Some(version) = middleware.annotations().get(UPDATE) else {
         if status.has("Updating") && status.observed() == api::generation(middleware) {
-            // The update was given up: what is there counts again.
+            // The update was cancelled, so the existing state is valid again.
             status.available();
         }
         status.without("Updating");
@@ -67,7 +67,7 @@ pub async fn follow(
     }
 }
 
-/// The one package of this component and version whose Secret is enabled.
+/// Returns the name of the only enabled package with this component and version, or OpenSaola's error message.
 pub async fn package(platform: &Platform, component: &str, version: &str) -> Result<Result<String, String>, Trouble> {
     let labels = ListParams::default().labels(&format!("{COMPONENT}={component},{PACKAGE_VERSION}={version},{ENABLED}=true"));
     let found = platform.secrets().list(&labels).await?.items;

@@ -1,4 +1,4 @@
-//! From a `MiddlewareOperator` and its baseline to a Deployment and its rights.
+//! Renders the Deployment, RBAC objects and dashboard of a `MiddlewareOperator` from its baseline.
 
 use kube::{
     ResourceExt,
@@ -24,7 +24,7 @@ pub fn operator(operator: &DynamicObject, baseline: &Value) -> Result<Rendered, 
     lay(&mut globe, operator.data.pointer("/spec/globe").unwrap_or(&json!({})));
     lay(&mut globe, &json!({"Name": name, "Namespace": namespace}));
 
-    // Laid over before the templates are executed, so a container is named by its template.
+    // Overrides are merged before templates are executed, so a container is matched by its unrendered name.
     let mut deployment = baseline["spec"]["deployment"].clone();
     lay(&mut deployment, operator.data.pointer("/spec/deployment").unwrap_or(&json!({})));
     let mut deployment = template::render(&deployment, &json!({"Globe": globe}))?;

@@ -1,4 +1,4 @@
-//! What became of the Deployment: `ready`, `operatorAvailable`, `operators`, and a diagnosis where a pod does not come up.
+//! Reports the Deployment's state in `ready`, `operatorAvailable` and `operators`, with a diagnosis if a pod doesn't start.
 
 use k8s_openapi::api::core::v1::{ContainerStatus, Pod};
 use kube::{Api, ResourceExt, api::ListParams, core::DynamicObject};

@@ -1,4 +1,6 @@
-//! The annotation `middleware.cn/update` of an operator. A version that is not there is waited for, no event tells of it, and after a while it is forgotten.
+//! Handles the `middleware.cn/update` annotation of an operator.
+//!
+//! If the version is missing, the controller waits without emitting an event, and eventually drops the request.
 
 use kube::{
     Api, ResourceExt,
@@ -14,10 +16,10 @@ use crate::{
     status::Status,
 };
 
-/// For so long a package may be missing.
+/// How long to wait for a missing package.
 const PATIENCE_S: i64 = 50;
 
-/// The operator with the new package, or as it was once the update is given up; `None` while it waits.
+/// Returns the operator with the new package, or with the old one after the timeout. Returns `None` while waiting.
 pub async fn follow(
     platform: &Platform,
     operators: &Api<DynamicObject>,
@@ -40,7 +42,7 @@ pub async fn follow(
     Ok(Some(operators.patch(&operator.name_any(), &PatchParams::default(), &Patch::Merge(change)).await?))
 }
 
-/// What somebody wrote into `spec.deployment` is lost on the way: so it was seen.
+/// Moves the operator to the new package. Like the real OpenSaola, this discards any overrides in `spec.deployment`.
 async fn replaced(
     operators: &Api<DynamicObject>,
     operator: &DynamicObject,

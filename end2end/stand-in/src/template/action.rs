@@ -1,4 +1,4 @@
-//! One action between braces.
+//! Parsing and evaluation of one `{{ … }}` template action.
 
 use serde_json::Value;
 
@@ -73,7 +73,7 @@ impl Expression {
     }
 }
 
-/// The words of an action; a text in quotes is one.
+/// Splits an action into tokens. A quoted string is one token.
 fn words(text: &str) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
     let mut rest = text.trim_start();

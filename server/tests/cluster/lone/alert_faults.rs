@@ -1,4 +1,4 @@
-//! Each fault of a night, made for real: it is noticed, told once, ends by itself, and is on the timeline afterwards.
+//! Injects real faults. Each must be detected, alert once, resolve automatically and appear on the timeline.
 
 use std::time::Instant;
 
@@ -29,8 +29,10 @@ struct Night {
 }
 
 impl Night {
-    /// Makes a fault, waits for its alert, mends it, and waits for its end. `alert` is its rule and words of its message; without one it is over
-    /// too soon to wake anybody.
+    /// Injects a fault, waits for its alert, repairs it and waits for the alert to resolve.
+    ///
+    /// `alert` is the expected rule and part of its message, or `None` for a fault too brief to alert. `entry` is part of the expected
+    /// timeline entry.
     async fn fault<T>(
         &self,
         title: &str,
@@ -76,7 +78,7 @@ impl Night {
         on_node(&format!("for p in $(pgrep -x java); do if grep -qs {uid} /proc/$p/cgroup; then kill -{signal} $p; fi; done"));
     }
 
-    /// The folder of the third member's volume on the node.
+    /// Returns the path of the third member's volume on the node.
     async fn volume(&self) -> String {
         let volume = self.ensemble.claims().get("data-zk-2").await.unwrap().spec.unwrap().volume_name.unwrap();
         String::from_utf8(
@@ -156,7 +158,7 @@ async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
     let (away, back) = (async || postgres.lock().await.cut().await, async |()| postgres.lock().await.mend());
     night.fault("Postgres away", Some((Rule::Database, "restore Postgres")), "Postgres” sent to pager", away, back).await;
 
-    // At rest again: three members every two seconds, and little more.
+    // Polling returns to the idle rate: three members every two seconds, and little more.
     let at_rest = 75..=services.config.probe.budget(3).at_rest;
     let used = || services.present.costs.last(&name, Clock.now()).unwrap_or_default();
     until("polling is within its budget", 150, async || at_rest.contains(&used().requests)).await;

@@ -1,5 +1,7 @@
-//! An operator that does not run: what it was told is named as unheeded, beside the ensemble and by the operation that waits, which goes on by
-//! itself once somebody has started the operator again; and one that another takes the place of while ensembles run.
+//! Operations while the operator is stopped, and after it is replaced.
+//!
+//! Both the ensemble and the waiting operation report the unreconciled change. The operation continues automatically once the operator runs
+//! again.
 
 use std::time::{Duration, Instant};
 
@@ -46,7 +48,7 @@ async fn operators(ensemble: &TestEnsemble, replicas: u16) {
     until(&format!("the operator has {replicas} pods"), 60, there).await;
 }
 
-/// The Deployment's pod is another one, with the same program.
+/// Rolls the operator's Deployment without changing its image.
 async fn replaced(ensemble: &TestEnsemble) {
     let pods: Api<Pod> = Api::namespaced(ensemble.client.clone(), OPERATOR);
     let uids = async || pods.list(&ListParams::default()).await.unwrap().items.into_iter().map(|pod| pod.metadata.uid).collect::<Vec<_>>();
@@ -92,7 +94,7 @@ async fn an_operator_that_does_not_run_is_named_after_a_minute_and_the_operation
     a_restart_that_it_is_told_meanwhile_is_taken_back(services, &ensemble).await;
     settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services, &ensemble).await;
 
-    // Another operator in its place, as an upgrade of it brings one, takes over what runs and restarts nobody.
+    // A new operator pod, as after an operator upgrade, takes over the running ensemble without restarting any member.
     let before = ensemble.pod_uids().await;
     replaced(&ensemble).await;
     scaled(services, &name, 3).await;
@@ -100,7 +102,8 @@ async fn an_operator_that_does_not_run_is_named_after_a_minute_and_the_operation
     assert!(after.len() == 3 && after.iter().all(|uid| before.contains(uid)), "{before:?} became {after:?}");
 }
 
-/// No member is restarted before it could read the new setting, and none is replaced by one of the old template; both go on once it acts.
+/// Checks that settings and pod template changes wait for the operator and continue once it runs. No member may restart with the old
+/// settings or the old template.
 async fn settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services: &Services, ensemble: &TestEnsemble) {
     let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
     serves(services, &name).await;
@@ -136,7 +139,7 @@ async fn settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services: &Serv
     succeeded(&ended(services, &pods, 400).await);
 }
 
-/// It does not find the flag once it runs again, and restarts nobody.
+/// Checks that an ignored restart trigger is removed, so that the operator restarts no member when it runs again.
 async fn a_restart_that_it_is_told_meanwhile_is_taken_back(services: &Services, ensemble: &TestEnsemble) {
     let before = ensemble.pod_uids().await;
     operators(ensemble, 0).await;
@@ -147,7 +150,7 @@ async fn a_restart_that_it_is_told_meanwhile_is_taken_back(services: &Services, 
     let unheard = Trouble::TriggerUnheard { object: "ZookeeperCluster zk".into(), after_s: 60, removed };
     assert_eq!(operation.trouble, Some(unheard), "{}", story(&operation));
     operators(ensemble, 1).await;
-    // It looks at everything every 30 s.
+    // The operator reconciles everything every 30 s.
     tokio::time::sleep(Duration::from_secs(40)).await;
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
 }

@@ -1,4 +1,4 @@
-//! A node that is gone for good, with a member on it. Its pod ends for nobody: the node says no more that it has.
+//! A member on a permanently lost node. Its pod never finishes terminating, because no kubelet confirms that it has stopped.
 
 use k8s_openapi::api::core::v1::Node;
 use kube::{
@@ -30,7 +30,7 @@ async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
     succeeded(&create(services, &name, 3).await);
     serves(services, &name).await;
 
-    // What Kubernetes itself writes on a node of which it has not heard for a while.
+    // Kubernetes sets this taint on a node that has stopped reporting.
     let nodes: Api<Node> = Api::all(ensemble.client.clone());
     let unreachable = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}]);
     let node = json!({"metadata": {"name": "lost"}, "spec": {"unschedulable": true, "taints": unreachable}});

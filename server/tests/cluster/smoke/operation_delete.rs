@@ -1,5 +1,7 @@
-//! Ending ensembles: what this panel made goes whole, what others made only as far as it is the ensemble, and volumes only where that was
-//! asked for. A finalizer that nobody takes off is named.
+//! Deleting ensembles.
+//!
+//! All objects are deleted if Menagerie created the ensemble, otherwise only the workload. Volumes are deleted only on request. A stuck
+//! finalizer is reported by name.
 
 use k8s_openapi::api::{
     core::v1::{ConfigMap, Secret, Service},
@@ -27,7 +29,7 @@ use crate::support::{
     postgres::TestDatabase,
 };
 
-/// Kind and name of what is left of an ensemble in its namespace.
+/// Lists the kind and name of each object left in the ensemble's namespace.
 async fn left(ensemble: &TestEnsemble) -> Vec<String> {
     let (client, space, all) = (&ensemble.client, &ensemble.namespace, ListParams::default());
     let mut left = Vec::new();
@@ -63,7 +65,7 @@ async fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
     succeeded(&ended(services, &id, 60).await);
     assert_eq!(left(&ensemble).await, ["PersistentVolumeClaim data-zk-0", "Secret zk-super"]);
     until("it is gone from the fleet", 10, async || services.present.board.find(&name).is_none()).await;
-    // The watch tells of what went beside it a moment later.
+    // The watches report the deletion of the other objects a moment later.
     let taken = [CreateFault { field: Field::Name, fault: FieldFault::VolumesKept { volumes: 1 } }];
     let by_its_volume = async || services.get_create(&admin(), form(&name, 1)).await.unwrap().faults == taken;
     until("what it left keeps the name from being taken again, and is told", 10, by_its_volume).await;
@@ -97,7 +99,7 @@ async fn of_what_others_made_the_stateful_set_goes_and_a_finalizer_that_nobody_t
     let hangs = Trouble::DeletionHangs { object: format!("StatefulSet {NAME}"), finalizers: vec!["example.com/backup".into()] };
     assert_eq!((operation.row.state, operation.trouble.as_ref()), (OperationState::Failed, Some(&hangs)), "{}", story(&operation));
 
-    // Once somebody answers for it, the same deletion goes through.
+    // The same deletion succeeds once the finalizer is removed.
     let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("it is still there");
     held(&ensemble, &json!([])).await;
     succeeded(&ended(services, &id, 60).await);

@@ -1,4 +1,4 @@
-//! An ensemble of our own making: created, grown to five and shrunk again, while a client writes all the time.
+//! Creating an ensemble and scaling it up and down while a client keeps writing.
 
 use kube::api::ListParams;
 use menagerie_model::{EnsembleName, operation::Operation, plan::Intent};

@@ -1,4 +1,4 @@
-//! Restarting an ensemble that somebody else made: one by one, the leader last, without ever losing the quorum.
+//! Restarting an ensemble that Menagerie did not create: one member at a time, leader last, without losing the quorum.
 
 use std::time::Duration;
 
@@ -45,7 +45,7 @@ async fn a_restart_takes_the_leader_last_and_never_loses_the_quorum() {
     assert_eq!(read(services, &id).await.row.done, operation.row.steps);
 }
 
-/// A follower that reaches no leader any more answers without serving. Its new pod has another address, which nothing keeps from the leader.
+/// A follower that cannot reach the leader responds but doesn't serve. Its new pod has a different IP, which is not blocked.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_that_cannot_follow_is_restarted_first_and_healed_by_that() {
     let database = TestDatabase::new().await;
@@ -79,7 +79,7 @@ fn leader_of(services: &menagerie_service::Services, name: &menagerie_model::Ens
     status.members[usize::from(status.leader.expect("it has a leader"))].myid
 }
 
-/// At no moment fewer than two of three pods are Ready.
+/// Panics if fewer than two of the three pods are ever Ready.
 async fn fewest_serving(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
     loop {
         let status = services.present.board.find(&name).expect("it is known").status;

@@ -1,4 +1,4 @@
-//! Decisions that depend on a path or on a stored object, which the walk over all addresses doesn't reach.
+//! Access decisions that depend on a znode path or a stored object, which the walk over all routes doesn't cover.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +54,7 @@ async fn role_with_a_path_works_there_and_nowhere_else() {
     let (panel, _database) = signed_in().await;
     let address = known(&panel).await;
     let server = Members::shared().await.addresses[0].to_string();
-    // One name begins with the other.
+    // One path is a string prefix of the other.
     let own = format!("/team-{:08x}", rand::random::<u32>());
     let other = format!("{own}-other");
     for root in [&own, &other] {

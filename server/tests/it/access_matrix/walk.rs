@@ -1,4 +1,4 @@
-//! The walk: everybody asks for everything, and the answers are compared with the rule book.
+//! Requests every route with every role, and compares the responses with the access matrix.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +27,7 @@ use crate::{
     },
 };
 
-/// How a refusal looks from outside.
+/// An access decision as the client sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Seen {
     Allowed,
@@ -36,7 +36,7 @@ enum Seen {
 }
 
 impl Needs {
-    /// By the rule book, for a role bound to one namespace; `None` for somebody without any role.
+    /// Returns the expected outcome for a role bound to one namespace. `role` is `None` for a user without any role.
     fn expected(self, role: Option<Role>, inside: bool) -> Seen {
         let gives = |verb| role.is_some_and(|role| role.may(verb));
         let refused = |allowed| if allowed { Seen::Allowed } else { Seen::Forbidden };
@@ -51,7 +51,7 @@ impl Needs {
     }
 }
 
-/// The kind of a refusal: in the address that a form leads back to, else the status.
+/// Classifies a response by its status or, for a form, by the problem in its redirect URL.
 fn seen(answer: &Response) -> Seen {
     let back = TestPanel::leads_to(answer);
     match answer.status().as_u16() {
@@ -63,7 +63,7 @@ fn seen(answer: &Response) -> Seen {
     }
 }
 
-/// What stands in place of the names in an address.
+/// Values for the placeholders in a URL.
 struct Place<'a> {
     namespace: &'a str,
     operation: &'a OperationId,
@@ -114,7 +114,7 @@ async fn ask_rest(who: &Program, operation: &Operation, body: &str, place: &Plac
     }
 }
 
-/// An address with its method, whatever its parameters are called.
+/// Returns the method and path with every parameter replaced by `x`, so that routes can be compared.
 fn shape(method: &str, path: &str) -> String {
     let path = path.split('?').next().unwrap_or_default().replace("{e}", "x/x/x");
     let parts = path.split('/').map(|part| {
@@ -127,7 +127,7 @@ fn shape(method: &str, path: &str) -> String {
     format!("{method} {}", parts.collect::<Vec<_>>().join("/"))
 }
 
-/// Every `.route("address", method(…` of the router.
+/// Extracts the method and path of every `.route("path", method(…` call in the router's source.
 fn routes() -> impl Iterator<Item = (String, String)> {
     include_str!("../../../src/http.rs").split(".route(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')).map(|rest| {
         let (path, rest) = rest.split_once("\",").expect("an address and a handler");
@@ -166,7 +166,7 @@ fn every_address_of_the_router_is_decided_here() {
     assert_eq!(decided, known, "decide what the new operation needs, and name it above");
 }
 
-/// An ensemble of one member with an operation that has ended.
+/// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.
 async fn restarted(panel: &TestPanel, namespace: &str) -> OperationId {
     let (services, name) = (&panel.panel.services, EnsembleName::new("test", namespace, "zk"));
     serves(services, &name).await;
@@ -209,7 +209,7 @@ async fn every_role_meets_at_every_address_what_the_rule_book_says() {
         let word = role.map_or("", Role::key);
         let mut judge = |what: String, answer: &Response, needs: Needs, expected: Seen| {
             cells += 1;
-            // What belongs to nobody (`nothing`) is not found by those who may look for it.
+            // The ID `nothing` doesn't exist, so even an authorized caller gets a 404.
             let is_missing = what.contains("revokeStatusLink") && expected == Seen::Allowed;
             let found =
                 if (matches!(needs, On(_)) && !is_missing) || seen(answer) == Seen::Forbidden { seen(answer) } else { Seen::Allowed };
@@ -232,14 +232,14 @@ async fn every_role_meets_at_every_address_what_the_rule_book_says() {
             judge(format!("{method} {path} on the cluster"), &answer, *needs, if gives { Seen::Allowed } else { Seen::Forbidden });
         }
         if role.is_none() {
-            continue; // A token always has a role; somebody without any has no use for one.
+            continue; // A token always has a role, so a user without one has no use for it.
         }
         let program = program(&panel, word, &scope).await;
         for (id, needs, body) in REST {
             let operation = rest.iter().find(|operation| operation.id == *id).unwrap();
             for (place, is_inside) in &places {
                 let answer = ask_rest(&program, operation, body, place).await;
-                // A scope that is typed into the body is decided by itself.
+                // A scope in the request body is authorized separately.
                 let expected = match needs.expected(role, *is_inside) {
                     Seen::Allowed
                         if ["bindRole", "addGroupRule", "addCredential", "muteAlerts", "setThreshold"].contains(id) && !is_inside =>

@@ -1,4 +1,4 @@
-//! Backups and restores say what they lack, and good backups outlive bad ones.
+//! Backups and restores report what is missing, and good backups outlive bad ones.
 
 use std::time::Duration;
 
@@ -105,7 +105,7 @@ async fn incomplete_backup_says_so_and_is_restored_with_a_substitute_acl() {
     services.refresh_backups().await.unwrap();
     assert!(matches!(&services.last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
 
-    // As an earlier release stored it.
+    // Simulate a row that an earlier release stored.
     sqlx::query("update backup set denied = 0, hidden_digests = 0, is_checked = false").execute(&source.database.pool).await.unwrap();
     services.check_older_backups(None).await.unwrap();
     let checked = source.backups().await.remove(0);
@@ -187,7 +187,7 @@ async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
         assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await, identical);
         assert_eq!(kazoo(&address, "/", &["zk.add_auth('digest', 'app:sesame')", "result = zk.get('/closed')[0].decode()"]).await, "x");
     }
-    // The same failure, in an earlier ensemble of the target's name.
+    // The same failure, but in an earlier ensemble that had the target's name.
     sqlx::query("update restore set state = 'failed', why = 'stopped', target_uid = 'other'").execute(&source.database.pool).await.unwrap();
     assert_eq!(source.command("restore", &[&into, "--reason", "x"]).await.0, 5);
 }
@@ -208,7 +208,7 @@ async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
     let services = &source.panel.panel.services;
     until("it looks empty", 120, async || services.present.board.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())).await;
     services.bind_role(&actor::admin("admin"), &own.id, "admin", &into).await.unwrap();
-    // The page offers an ensemble whose answer comes late.
+    // Retry, because the page still offers an ensemble that is slow to respond.
     until("none is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
 }
 

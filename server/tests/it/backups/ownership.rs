@@ -1,4 +1,4 @@
-//! A new ensemble gets nothing of a deleted one of its name.
+//! A new ensemble inherits nothing from a deleted ensemble with the same name.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::{DeleteParams, ObjectMeta, PostParams};
@@ -8,7 +8,7 @@ use reqwest::Client;
 use super::*;
 use crate::support::{actor, kazoo::kazoo};
 
-/// Replaces the StatefulSet by one with another UID. The pod stays, which spares a second start.
+/// Recreates the StatefulSet and returns its new UID. Keeps the pod, to avoid waiting for a second start.
 async fn recreate(ensemble: &TestEnsemble) -> String {
     let sets = ensemble.stateful_sets();
     let old = sets.get("zk").await.unwrap();
@@ -74,7 +74,7 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     until("the new one is seen", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid)).await;
     serves(services, &name).await;
 
-    // They go by their time, with some seconds of tolerance for clocks.
+    // These rows are matched to an ensemble by timestamp, with a few seconds of tolerance for clock skew.
     for table in ["alert_mute", "alert_threshold", "accepted_finding"] {
         let earlier = format!("update {table} set written_at = written_at - interval '10 seconds'");
         sqlx::query(sqlx::AssertSqlSafe(earlier)).execute(&database.pool).await.unwrap();

@@ -1,4 +1,4 @@
-//! Sizes that are kept in two places: a pod's resources beside its template, and the number of members in the operator's record.
+//! Sizes that are stored twice: resources in both a pod and its template, and the member count that the operator also records in a znode.
 
 use kube::api::{Patch, PatchParams};
 use menagerie_model::plan::{Guard, GuardFact, Intent};

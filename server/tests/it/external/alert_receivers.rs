@@ -1,4 +1,4 @@
-//! Alerts as a real Alertmanager and a real mail server receive them.
+//! Alert delivery to a real Alertmanager and a real mail server.
 
 use std::time::Duration;
 

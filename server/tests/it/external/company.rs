@@ -1,4 +1,4 @@
-//! The company's sign-in against a real provider: coming in, what groups give, renewal, new keys, and the way out.
+//! OpenID Connect against a real provider: sign-in, group rules, session renewal, key rotation and sign-out.
 
 use std::time::Duration;
 
@@ -63,7 +63,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
     services.remove_group_rule(&admin, &rule).await.unwrap();
     assert_eq!(mei.get(&ensemble).await.status(), 404);
 
-    // The way out leads past the provider, which would let the next person at this browser in as her.
+    // Sign-out goes through the provider, which would otherwise sign in this browser's next user as Mei.
     let out = mei.post("/logout").await;
     assert_eq!(TestPanel::leads_to(&out), "/login?left=company");
     let kept =
@@ -113,7 +113,7 @@ async fn a_provider_that_is_away_throws_nobody_out_and_one_that_knows_somebody_n
     panel.until("it was asked in vain", async || trouble().is_some_and(|trouble| trouble.contains("no answer"))).await;
     assert!(is_in().await, "it could not be asked about her");
 
-    // It comes back with other keys and without any memory of her session.
+    // The provider restarts with new keys and no record of the session.
     provider.again().await;
     until("she is out", 90, async || !is_in().await).await;
     assert_eq!(mei.sign_in("/").await, "/", "new keys are asked for");

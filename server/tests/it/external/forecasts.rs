@@ -1,4 +1,4 @@
-//! What is told before it happens, of a real member and from a real Prometheus.
+//! Forecasts based on a real member and a real Prometheus.
 
 use std::fmt::Write;
 
@@ -23,7 +23,8 @@ use crate::support::{
 const SETTINGS: &str = "maxClientCnxns=20\nserverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n\
     ssl.keyStore.location=/conf/server.pem\nssl.trustStore.location=/conf/authority.pem\n";
 
-/// Three days of a volume of 10 GB that grows by 1 GB a day under the sawtooth of autopurge, and of a pod beside it. Another cluster has the same names.
+/// Generates three days of samples for a pod and its 10 GB volume, which grows by 1 GB a day with a sawtooth from autopurge. A second
+/// cluster uses the same names.
 fn past(namespace: &str) -> String {
     type Value<'a> = &'a dyn Fn(i64) -> f64;
     const POINTS: i64 = 3 * DAY / (2 * MINUTE);
@@ -41,7 +42,7 @@ fn past(namespace: &str) -> String {
         ("fsynctime_sum", pod.into(), &|point| point as f64 * 40.0),
         ("fsynctime_count", pod.into(), &|point| point as f64 * 10.0),
     ];
-    // The last samples lie ahead, so that there are some to take a rate of however long the test takes.
+    // The last samples are in the future, so that a rate can be computed however long the test takes.
     let (first, mut text) = (Clock.now().plus_ms(-3 * DAY).ms() / 1_000, String::new());
     for (name, labels, value) in series {
         for (cluster, times) in [("test", 1.0), ("other", if name.contains("capacity") { 1.0 } else { 9.0 })] {

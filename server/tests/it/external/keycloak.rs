@@ -16,12 +16,12 @@ use crate::support::{
 };
 
 const GROUP: &str = "zk-operators";
-/// What ingress-nginx accepts by default for the headers of a response.
+/// The default limit of ingress-nginx on the size of response headers.
 const MAX_HEADER_BYTES: usize = 4_096;
-/// A renewal that gets no answer is only repeated after a minute.
+/// A renewal that gets no response is retried only after a minute.
 const RENEWAL_TIMEOUT_S: u64 = 75;
 
-/// A panel whose rule makes `GROUP` viewers, and Mei, who has signed in.
+/// A server with a rule that gives `GROUP` the viewer role, and the signed-in user Mei.
 struct SignedIn {
     panel: TestPanel,
     realm: Realm,
@@ -30,7 +30,7 @@ struct SignedIn {
 }
 
 impl SignedIn {
-    /// Mei is in `GROUP` alone, and may have offline tokens, as Keycloak's users do by default.
+    /// Signs in Mei as a member of `GROUP` only. She may use offline tokens, as Keycloak users can by default.
     async fn new() -> Self {
         Self::with(&[GROUP.into()], &["offline_access"]).await
     }
@@ -69,7 +69,7 @@ impl SignedIn {
         token
     }
 
-    /// Signs out as the pages offer it, and checks that Keycloak then asks for the password again.
+    /// Signs out through the UI, and checks that Keycloak then asks for the password again.
     async fn sign_out(&self) {
         let response = self.mei.post("/logout").await;
         assert_eq!(TestPanel::leads_to(&response), "/login?left=company");

@@ -1,4 +1,4 @@
-//! A backup file of commit 8ac5f9c can still be restored and imported.
+//! A backup file written by commit 8ac5f9c can still be restored and imported.
 
 use std::{fs, io::Read};
 
@@ -27,7 +27,7 @@ use crate::support::{
 const FILE: &str = "end2end/released/backup-8ac5f9c.jsonl.gz";
 const ZNODES: usize = 331;
 
-/// Checks every line of the file against the ensemble, with a client of its own.
+/// Checks every line of the backup against the ensemble, using an independent client.
 async fn assert_holds_the_file(ensemble: &TestEnsemble) {
     let mut text = String::new();
     GzDecoder::new(fs::File::open(repository(FILE)).unwrap()).read_to_string(&mut text).unwrap();
@@ -52,7 +52,7 @@ async fn released_backup_is_restored_from_the_archive() {
     let (old, new) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
     place_backup(&database, folder.path(), &old.name()).await;
     let mut config = config(&database.url(), vec![test_cluster()]);
-    // No new backup takes its place.
+    // Match no ensemble, so that no new backup replaces the old one.
     let ensembles = vec!["test/none".parse().unwrap()];
     config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
     let panel = TestPanel::start(config).await;
@@ -67,7 +67,7 @@ async fn released_backup_is_restored_from_the_archive() {
     assert_holds_the_file(&new).await;
 }
 
-/// Puts the file where that release kept it, and adds its row.
+/// Copies the backup to where that release stored it, and inserts its database row.
 async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &EnsembleName) {
     let at = Clock.now().whole_second();
     let file = folder.join(name.to_string()).join(Backup::file(at));

@@ -1,6 +1,7 @@
-//! A build of commit 8ac5f9c runs beside today's on the newest schema, as during a rolling upgrade.
+//! Runs a build of commit 8ac5f9c alongside the current build on the latest schema, as during a rolling upgrade.
 //!
-//! With `MENAGERIE_RECORD` set the test also writes what that build stored and answered to `end2end/released`, for `super::database`.
+//! With `MENAGERIE_RECORD` set, the test also writes the released build's database and responses to `end2end/released`, for
+//! `super::database`.
 
 use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, process::Command};
 
@@ -37,7 +38,7 @@ const RELEASED: &str = "menagerie-8ac5f9c";
 /// The services that both builds are connected to.
 struct Surroundings {
     database: TestDatabase,
-    /// The released build's address, which the provider leads back to.
+    /// The released build's address, which the identity provider redirects to.
     listen: SocketAddr,
     provider: Provider,
     hook: Hook,
@@ -53,14 +54,14 @@ impl Surroundings {
         restore_dump(&database, "database-0019.sql.gz");
         database.store.migrate().await.unwrap();
         let hook = Hook::answering(200).await;
-        // That build can't read an API server whose etcd is too old to stream lists, unless the server has that feature turned off.
+        // The released build can't read an API server whose etcd is too old to stream lists, unless that feature is turned off.
         let api_server = OlderApiServer::start().await;
         let kubeconfig = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
         let provider = Provider::start(&format!("http://{listen}")).await;
         Self { database, listen, provider, hook, backups: tempfile::tempdir().unwrap(), kubeconfig, _api_server: api_server }
     }
 
-    /// Starts a build. One that is quiet records no history.
+    /// Starts a build and waits until it is ready. With `is_quiet`, it records no history.
     async fn serve(&self, program: PathBuf, listen: SocketAddr, is_quiet: bool) -> PanelProcess {
         let config = format!(
             r#"
@@ -99,7 +100,7 @@ impl Surroundings {
     }
 }
 
-/// Runs the released build's own command.
+/// Creates a token with the released build's CLI.
 fn create_token(database: &TestDatabase, name: &str, role: &str) -> String {
     let mut command = Command::new(program_path(RELEASED));
     let output = command.args(["token", "create", name, "--role", role]).env("MENAGERIE_DATABASE_URL", database.url()).output().unwrap();
@@ -125,7 +126,7 @@ async fn until_alerts_are_read(program: &Program) {
     until("the thresholds are read", 30, async || !first_item(program, "/alert-thresholds").await.is_null()).await;
 }
 
-/// Adds people of both kinds of sign-in, with what only pages store. Returns the password and the session cookie of `ada`.
+/// Adds a local user, an OIDC user, and the data that only the UI can create. Returns the password and session cookie of `ada`.
 async fn fill_access(url: &str, admin: &Program, ensemble: &str) -> (String, String) {
     let request = admin.ask("POST", "/people").header("idempotency-key", "add-ada").json(&database::ada());
     let ada: Value = request.send().await.unwrap().error_for_status().unwrap().json().await.unwrap();
@@ -167,7 +168,7 @@ async fn fill_znodes(admin: &Program, editor: &Program, ensemble: &str, target: 
     until("the restore is done", 60, async || first_item(admin, &restores).await["state"] == "done").await;
 }
 
-/// Lets an alert fire and end, and adds what else belongs to alerts and findings.
+/// Fires and resolves an alert, then adds a mute, a status link and an accepted finding.
 async fn fill_alerts(admin: &Program, ensemble: &str) {
     let scope = ensemble.trim_start_matches("/ensembles/");
     let threshold = |limit: u32| json!({"scope": scope, "rule": "file_descriptors", "limit": limit, "seconds": 1});
@@ -185,7 +186,7 @@ async fn fill_alerts(admin: &Program, ensemble: &str) {
     post(admin, &format!("{ensemble}/findings/single_member/accept"), json!({"days": 90, "reason": "CHG-5"})).await;
 }
 
-/// Restarts the ensemble, and has an action of OpenSaola come and go.
+/// Restarts the ensemble, then creates and completes an OpenSaola action.
 async fn fill_operations(admin: &Program, ensemble: &str) {
     let restart = format!("{ensemble}/restart");
     until("a restart begins", 60, async || admin.post(&restart, &json!({"reason": "CHG-6"})).await.0 == 202).await;
@@ -199,7 +200,7 @@ async fn empty_tables(database: &TestDatabase) -> Vec<String> {
     database::row_counts(database).await.into_iter().filter(|(_, rows)| *rows == 0).map(|(table, _)| table).collect()
 }
 
-/// Lists the REST addresses that show stored rows.
+/// Lists the REST paths that return stored rows.
 async fn addresses(admin: &Program, ensemble: &str) -> Vec<String> {
     let lists = ["/people", "/tokens", "/group-rules", "/credentials", "/audit/chain", "/operations?limit=200", "/platform/actions"];
     let alerts = ["/alerts/resolved", "/alert-deliveries", "/alert-mutes", "/alert-thresholds"];
@@ -266,7 +267,7 @@ async fn released_build_and_todays_show_the_same_from_one_database() {
     fill_operations(&admin, &ensemble).await;
     until("numbers are recorded", 120, async || !empty_tables(&around.database).await.contains(&"series_0".into())).await;
 
-    // That build ages these copies into the coarser tables at its next start.
+    // The released build downsamples these copies into the coarser tables at its next start.
     drop(released);
     let copies =
         "insert into series (tier, ensemble, starts_at, ends_at, packed) select 0, ensemble, starts_at - age, ends_at - age, packed
@@ -275,7 +276,7 @@ async fn released_build_and_todays_show_the_same_from_one_database() {
     let released = around.serve_released(false).await;
     until("the copies are aged", 120, async || !empty_tables(&around.database).await.contains(&"series_3".into())).await;
     drop(released);
-    // A link to create the first account goes with that account.
+    // The link for creating the first account is deleted once that account exists.
     assert_eq!(empty_tables(&around.database).await, ["first_link"]);
 
     let _released = around.serve_released(true).await;
@@ -295,7 +296,7 @@ async fn released_build_and_todays_show_the_same_from_one_database() {
     until_alerts_are_read(&today).await;
     assert_eq!(differences(&json!(released_answers), &json!(answers(&today, &addresses).await), VOLATILE), [""; 0]);
 
-    // The other way round: today's build writes, and the released one reads and undoes it.
+    // The reverse direction: the current build writes, and the released build reads and undoes the change.
     let write = json!({"path": database::BOOKMARK, "text": "today", "version": 1, "reason": "CHG-7"});
     let written = post(&editor.at(&format!("http://{listen}")), &format!("{ensemble}/znode/write"), write).await;
     post(&editor, &format!("{ensemble}/znode/undo"), json!({"number": written["number"]})).await;

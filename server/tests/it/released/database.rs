@@ -1,4 +1,5 @@
-//! A database that a build of commit 8ac5f9c filled shows today what that build showed. `super::beside` recorded both.
+//! With a database written by commit 8ac5f9c, the current build returns the same responses as that build did. `super::rolling_upgrade`
+//! recorded both the database and the responses.
 
 use std::{collections::BTreeMap, fs::File};
 
@@ -34,12 +35,12 @@ pub const TIMELINE: &str = "timeline?range=24h";
 pub const VIEW: &str = "Ensembles of the test cluster";
 pub const BOOKMARK: &str = "/config/orders";
 
-/// Fields that change by being read, and sentences, whose wording is no promise.
+/// Fields that change when they are read, and messages, whose wording isn't guaranteed.
 pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
-/// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object of the recording's cluster.
+/// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object in the cluster where the recording was made.
 const BY_AGE: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
 
-/// The released build's answers, and the secrets that it handed out.
+/// The released build's responses, and the secrets that it issued.
 #[derive(Serialize, Deserialize)]
 pub struct Recording {
     pub at: Timestamp,
@@ -47,11 +48,11 @@ pub struct Recording {
     pub token: String,
     pub password: String,
     pub cookie: String,
-    /// By REST address.
+    /// Responses, keyed by REST path.
     pub answers: BTreeMap<String, Value>,
 }
 
-/// Returns the request that added the person `ada`.
+/// Returns the body of the request that added the user `ada`.
 pub fn ada() -> Value {
     json!({"kind": "person", "name": "ada", "role": "admin", "scope": "*"})
 }
@@ -86,13 +87,13 @@ async fn restored() -> (TestDatabase, Recording) {
     assert!(before.iter().all(|(table, rows)| *rows > 0 || table == "first_link"), "{before:?}");
     database.store.migrate().await.unwrap();
     let mut after = row_counts(&database).await;
-    // Its old name is a filtered view.
+    // The table is now `access_binding`, and `role_binding` is a filtered view of it.
     after.insert("role_binding".into(), after["access_binding"]);
     assert!(before.iter().all(|(table, rows)| after.get(table) == Some(rows)), "{before:?} became {after:?}");
     (database, recording())
 }
 
-/// Moves the ends of tokens, sessions and the like forward by the age of the recording, so that the test doesn't expire.
+/// Moves the expiry times of tokens, sessions and similar rows forward by the age of the recording, so that the test keeps passing.
 async fn extend_lifetimes(database: &TestDatabase, recording: &Recording) {
     let age = format!("interval '{} ms'", Clock.now().ms() - recording.at.ms());
     let updates = format!(
@@ -122,7 +123,7 @@ async fn stop_aging(database: &TestDatabase) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_shows_what_the_released_build_showed() {
-    // As in an upgrade, the ensemble is there before the migrations run.
+    // As in a real upgrade, the ensemble exists before the migrations run.
     let (ensemble, backups) = (TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
     let (database, recording) = restored().await;
     extend_lifetimes(&database, &recording).await;
@@ -173,7 +174,7 @@ async fn released_database_shows_what_the_released_build_showed() {
     assert_eq!(panel.panel.services.store.unreadable.counts(), []);
 }
 
-/// Covers the rows that a running server would delete for their age, and those that no address shows.
+/// Covers the rows that a running server would delete as expired, and those that no endpoint returns.
 #[tokio::test]
 async fn released_database_is_read_whole_by_the_store() {
     let (database, recording) = restored().await;

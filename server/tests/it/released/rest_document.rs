@@ -1,4 +1,4 @@
-//! Today's REST document keeps everything that the released ones promised.
+//! The current OpenAPI document is backwards compatible with the released ones.
 
 use std::fs;
 
@@ -9,14 +9,14 @@ use crate::support::environment::repository;
 
 const RELEASED: [&str; 2] = ["openapi-released.json", "openapi-8ac5f9c.json"];
 
-/// Keywords that are for people.
+/// OpenAPI keywords that are only documentation.
 const PROSE: [&str; 6] = ["description", "summary", "example", "examples", "title", "tags"];
 
 fn released(file: &str) -> Value {
     serde_json::from_str(&fs::read_to_string(repository("end2end/released").join(file)).unwrap()).unwrap()
 }
 
-/// Lists what would break a program that was written against the old document.
+/// Lists the changes that would break an API client written against the old document.
 fn breaks(old: &Value, new: &Value) -> Vec<String> {
     let mut breaks = Vec::new();
     for part in ["paths", "components", "security"] {
@@ -33,7 +33,7 @@ fn breaks(old: &Value, new: &Value) -> Vec<String> {
 fn compare(at: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
-            // Below `properties` the keys are the API's own, which may be called `title`.
+            // Keys under `properties` are field names, and a field may be called `title`.
             for (key, value) in old.iter().filter(|(key, _)| at.ends_with("/properties") || !PROSE.contains(&key.as_str())) {
                 compare(&format!("{at}/{key}"), value, new.get(key).unwrap_or(&Value::Null), breaks);
             }
@@ -44,7 +44,7 @@ fn compare(at: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
             let added = needed(new.get("parameters")).into_iter().filter(|name| !needed(old.get("parameters")).contains(name));
             breaks.extend(added.map(|name| format!("{at}: requests now need {name}")));
         }
-        // A type that may now be null is a change, while other lists may grow.
+        // Lists may grow, except for `type`: making a type nullable is a breaking change.
         (Value::Array(old), Value::Array(new)) if !at.ends_with("/type") => {
             let is_kept = |item: &Value, candidate: &Value| {
                 let mut found = Vec::new();
@@ -59,7 +59,7 @@ fn compare(at: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
     }
 }
 
-/// Lists the names of the schemas that requests consist of.
+/// Lists the names of the schemas that request bodies use, directly or indirectly.
 fn request_schemas(document: &Value) -> Vec<String> {
     let operations = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap().values());
     let mut unread: Vec<&Value> = operations.map(|operation| &operation["requestBody"]).collect();

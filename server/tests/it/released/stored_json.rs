@@ -54,10 +54,10 @@ const FORMATS: [(&str, RoundTrip); 12] = [
 const BACKUP_STATES: [BackupState; 3] = [BackupState::Running, BackupState::Done, BackupState::Failed { why: String::new() }];
 
 struct Sample {
-    /// The file and the line.
+    /// The sample's file name and line number.
     origin: String,
     value: Value,
-    /// The part of the value that this line is about.
+    /// JSON pointer to the part of the value that this sample covers.
     pointer: String,
     round_trip: RoundTrip,
 }
@@ -88,9 +88,9 @@ fn replaced(value: &Value, pointer: &str, part: Value) -> Value {
 /// A string or an object's key, which may be the name of a variant.
 struct Name {
     text: String,
-    /// The place of the string or the object.
+    /// JSON pointer to the string or object.
     pointer: String,
-    /// The whole value, with `?` in its place.
+    /// The root value, with this name replaced by `?`.
     without: Value,
 }
 
@@ -114,12 +114,12 @@ fn names(whole: &Value, pointer: &str) -> Vec<Name> {
     }
 }
 
-/// Reads an enum's variants from serde's error for one that is called `?`.
+/// Parses an enum's variants from serde's error for the unknown variant `?`.
 fn expected_variants(error: &str) -> Option<Vec<String>> {
     Some(error.strip_prefix("unknown variant `?`")?.split('`').skip(1).step_by(2).map(str::to_owned).collect())
 }
 
-/// Lists the variants of an enum that a list of its values lacks.
+/// Returns the variants of `T` that are missing from `list`.
 fn missing_variants<T: Serialize + DeserializeOwned>(list: &[T]) -> Vec<String> {
     let error = T::deserialize(json!("?")).err().unwrap();
     let mut variants = expected_variants(&error.to_string()).unwrap();
@@ -128,16 +128,17 @@ fn missing_variants<T: Serialize + DeserializeOwned>(list: &[T]) -> Vec<String> 
     variants
 }
 
-/// Lists the variants that no sample has, of every enum that a sample has.
+/// Lists the variants that have no sample, for every enum that occurs in the samples.
 ///
-/// Serde's error for an unknown variant lists the known ones. So replacing each name by `?` finds the enums, however they are tagged or nested.
+/// Serde's error for an unknown variant lists the known ones, so replacing each name with `?` finds the enums, however they are tagged or
+/// nested.
 fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
     let mut covered: BTreeMap<(Vec<String>, bool), BTreeSet<String>> = BTreeMap::new();
     for sample in samples {
         let error_of = |value: &Value| (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default();
         for name in names(&sample.value, &sample.pointer) {
             if let Some(variants) = expected_variants(&error_of(&name.without)) {
-                // Tells `Intent` from `ActionKind`, which have the same variants.
+                // Distinguishes `Intent` from `ActionKind`, which have the same variants.
                 let is_tag = error_of(&replaced(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
                 covered.entry((variants, is_tag)).or_default().insert(name.text);
             }
@@ -165,7 +166,7 @@ fn every_stored_variant_has_a_sample() {
 
 #[test]
 fn variant_without_a_sample_is_found() {
-    // One of an externally tagged enum, and one of an internally tagged one.
+    // One variant of an externally tagged enum, and one of an internally tagged enum.
     let is_left_out = |sample: &Sample| {
         let part = sample.value.pointer(&sample.pointer).unwrap();
         part == "SingleMember" || part["action"] == "scale"
@@ -184,7 +185,7 @@ fn every_stored_field_has_a_sample() {
     assert_eq!(written.difference(&known).collect::<Vec<_>>(), [""; 0], "add a line with each to tests/golden/stored");
 }
 
-/// The next test sees only what these lists have, and so do the `from_key` functions.
+/// The next test and the `from_key` functions see only the variants in these lists.
 #[test]
 fn lists_of_stored_words_have_every_variant() {
     let missing = [

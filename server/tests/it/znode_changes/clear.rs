@@ -106,7 +106,7 @@ async fn command_succeeds_if_a_consumer_empties_the_parent_between_two_batches()
         while consumer.check_stat(&items[0]).await.unwrap().is_some() {
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
-        // From the back, so that the last batch was told that many remain.
+        // Delete from the back, so that the previous batch has reported many remaining children.
         let deletes: Vec<_> = items.iter().rev().map(|item| consumer.delete(item, None)).collect();
         futures::future::join_all(deletes).await.into_iter().flatten().count()
     });

@@ -1,4 +1,4 @@
-//! Who holds and watches znodes.
+//! The clients that own and watch znodes.
 
 use super::*;
 
@@ -46,7 +46,7 @@ async fn a_lock_names_who_holds_it_and_who_waits() {
     let (first, second) = (desk.other().await, desk.other().await);
     first.create(&desk.at("/lock"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     let options = CreateMode::EphemeralSequential.with_acls(Acls::anyone_all());
-    // Names are in the order of what stands before the number, places in that of the number.
+    // The names sort by their prefix, but the queue is ordered by sequence number.
     first.create(&desk.at("/lock/_c_f-lock-"), b"", &options).await.unwrap();
     second.create(&desk.at("/lock/_c_a-lock-"), b"", &options).await.unwrap();
     edits(&desk.panel).await;
@@ -70,7 +70,7 @@ async fn the_rows_of_a_page_are_watched_as_long_as_it_is_open() {
     }
     let ensemble = desk.address.trim_start_matches("/ensembles/");
     let mut stream = Events::of(desk.panel.get(&format!("/events/znodes/{ensemble}?path={}", desk.root)).await);
-    // Whoever may read one branch is told of the watches in it.
+    // A client that may read only one subtree sees the watches within it.
     let reader = program(&desk.panel, "viewer", &format!("{ensemble}:{}", desk.at("/c"))).await;
     let watches = async || {
         let (_, clients) = reader.get(&format!("{}/clients", desk.address)).await;

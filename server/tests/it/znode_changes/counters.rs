@@ -1,4 +1,4 @@
-//! Sequential znodes go on counting wherever their parent is taken.
+//! Sequence counters are preserved when their parent znode is copied, moved, restored or imported.
 
 use super::*;
 

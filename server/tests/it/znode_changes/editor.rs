@@ -1,4 +1,4 @@
-//! The forms keep names and data as they are.
+//! The forms preserve znode names and data exactly.
 
 use super::*;
 

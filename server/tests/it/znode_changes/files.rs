@@ -1,4 +1,4 @@
-//! Files of other tools, and plain folders.
+//! Import and export of other tools' files and of plain folders.
 
 use std::fs;
 
@@ -13,7 +13,7 @@ impl Desk {
         self.command("import", &[&[from, "--under", &self.at(under), "--reason", "x"], flags].concat()).await
     }
 
-    /// Returns the page that checks a file, or the one that its refusal leads to.
+    /// Uploads a sample file. Returns the preview page, or the page that a refusal redirects to.
     async fn upload(&self, sample: &str, to: &str) -> String {
         let (kind, body) = multipart(&[("file", &fs::read(format!("{SAMPLES}/{sample}")).unwrap()), ("to", self.at(to).as_bytes())]);
         let url = format!("{}{}/znodes/import", self.panel.url, self.address);
@@ -88,7 +88,7 @@ async fn export_refuses_names_that_the_file_system_confuses() {
     let export = async || desk.command("export", &[&desk.root, "--to", folder.path().to_str().unwrap()]).await;
     assert_eq!(export().await.0, 0);
     desk.plant("/app", b"lower").await;
-    // Resolves the name as a file system that ignores case does. On such a one the link isn't needed, and fails.
+    // Simulates a case-insensitive file system. On a real one the link isn't needed, and creating it fails.
     drop(std::os::unix::fs::symlink("App", folder.path().join("app")));
     let (code, said) = export().await;
     assert!(code != 0 && said.contains("this file system"), "{said}");

@@ -1,4 +1,5 @@
-//! Random changes, undos, imports and a restore beside another client, against a model of the tree. kazoo judges the result.
+//! Model-based test: random changes, undos, imports and a restore, while another client also writes. The result is read with kazoo and
+//! compared with a model of the tree.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,7 @@ def walk(p):
 result = {}
 walk(root)";
 
-/// Data in Base64, or null, and the ACL, by the path below the test's root.
+/// Maps each path below the test's root to its data (Base64, or `None` for null) and its ACL.
 type Model = BTreeMap<String, (Option<String>, &'static [&'static str])>;
 
 #[derive(Clone, Debug)]
@@ -99,9 +100,9 @@ struct Machine {
     other: Client,
     model: Model,
     last: Option<Change>,
-    /// What the other client wrote since the last change.
+    /// The paths that the other client has written since the last change.
     foreign: Vec<String>,
-    /// Whether it recreated a znode of the last change.
+    /// Whether the other client has recreated a znode that the last change touched.
     has_recreated: bool,
     undone: u32,
     refused_as_recreated: u32,
@@ -167,7 +168,7 @@ impl Machine {
         self.foreign.push(path);
     }
 
-    /// Takes a leaf of the last change, so that only its `czxid` tells it apart.
+    /// Recreates a leaf that the last change touched, so that only its `czxid` distinguishes it from the original.
     async fn recreate_as_other(&mut self) {
         let Some(last) = &self.last else { return };
         let is_leaf = |path: &str| path != "/t" && subtree(&self.model, path).len() == 1;
@@ -179,7 +180,7 @@ impl Machine {
         self.has_recreated = true;
     }
 
-    /// It must succeed unless the other client changed what it would bring back, and then it must change nothing.
+    /// Undoes the last change. The undo must succeed, unless the other client has changed an affected znode; then it must change nothing.
     async fn undo(&mut self) {
         let Some(last) = self.last.take() else { return };
         let is_overwritten = !last.is_of_acl && self.foreign.iter().any(|path| last.touches(path));
@@ -198,7 +199,7 @@ impl Machine {
         }
     }
 
-    /// By turns through a file and through a folder.
+    /// Exports the tree and imports it again, alternating between a file and a folder.
     async fn export_and_import(&mut self) {
         self.imports += 1;
         let (desk, folder) = (&self.desk, tempfile::tempdir().unwrap());
@@ -221,7 +222,7 @@ impl Machine {
         self.assert_model(self.desk.kazoo(&[READ_TREE]).await, at);
     }
 
-    /// Other tests write to the shared ensemble, so the tree is backed up in one of its own.
+    /// Checks that the tree survives a backup and restore. Uses dedicated ensembles, because other tests write to the shared one.
     async fn assert_restored(&self) {
         let cluster = test_cluster();
         let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
@@ -257,7 +258,7 @@ impl Machine {
     }
 }
 
-/// Does the work while a client keeps creating and deleting an ephemeral child, which no export or backup may contain.
+/// Runs `work` while a client keeps creating and deleting an ephemeral child, which no export or backup may contain.
 async fn while_locking(client: &Client, parent: &str, work: impl Future<Output = ()>) {
     let (client, path) = (client.clone(), format!("{parent}/lock"));
     let (running, stopped) = oneshot::channel::<()>();
@@ -274,7 +275,7 @@ async fn while_locking(client: &Client, parent: &str, work: impl Future<Output =
     locking.await.unwrap();
 }
 
-/// Runs a command that can be repeated. On a busy machine a new server may miss the time limit for a session.
+/// Retries an idempotent command while the ensemble is unreachable. On a busy machine, opening a session on a new server may time out.
 async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
     until("the server answers", 120, async || {
         let (code, output) = command().await;

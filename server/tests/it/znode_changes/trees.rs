@@ -1,4 +1,4 @@
-//! Trees that are searched, compared and taken along, as far as paths and ACLs permit.
+//! Searching, comparing, exporting and importing trees, within the limits of path scopes and ACLs.
 
 use super::*;
 
@@ -132,7 +132,7 @@ async fn a_file_is_checked_on_the_page_and_imported_once_it_was_seen() {
     edits(&desk.panel).await;
     let address = format!("{}/znodes/import", desk.address);
     let to = desk.at("/b");
-    // As an editor on Windows saves it.
+    // A byte order mark and CRLF line endings, as a Windows editor saves them.
     let file = "\u{feff}{\"path\":\"/x\",\"text\":\"<b>\"}\r\n\r\n{\"path\":\"/x/c\",\"text\":\"2\"}\r\n";
     let send = async |fields: &[(&str, &str)]| {
         let fields: Vec<_> = fields.iter().map(|(name, value)| (*name, value.as_bytes())).collect();
@@ -169,7 +169,7 @@ async fn two_trees_are_compared_in_pieces_and_what_differs_is_carried_over() {
         client.create(&desk.at(side), b"", &options).await.unwrap();
         let mut writes = client.new_multi_writer();
         for n in 0..600 {
-            // Of the second tree every other one is missing, and what is there in both is the same.
+            // The second tree has only every other znode, with the same data as in the first.
             if side == "/one" || n % 2 == 0 {
                 writes.add_create(&desk.at(&format!("{side}/n{n:03}")), b"same", &options).unwrap();
             }

@@ -1,4 +1,4 @@
-//! Changes of znodes on a real ensemble: each with the version that was read, recorded before it is made, and undone as long as nobody wrote since.
+//! Znode changes on a real ensemble: version checks, audit records and undo.
 
 use super::*;
 
@@ -26,7 +26,7 @@ async fn a_znode_is_written_with_the_version_that_was_read_and_undone_as_long_as
     let (_, changes) = desk.editor.get(&format!("{}/znode/changes?path={}", desk.address, desk.root)).await;
     let told: Vec<_> =
         changes["items"].as_array().unwrap().iter().map(|change| (&change["action"], &change["result"], &change["undone"])).collect();
-    // The newest first: an undo that failed, the last write, the undo, the write that it undid, both creations.
+    // Newest first: the failed undo, the last write, the undo, the write that it undid, and both creations.
     let [failed, _, undo, undone, ..] = told[..] else { panic!("{changes}") };
     assert_eq!(failed, (&json!("undo_znode_change"), &json!("failed"), &json!(false)));
     assert_eq!((undo.1, undone), (&json!("done"), (&json!("write_znode"), &json!("done"), &json!(true))));
@@ -125,7 +125,7 @@ async fn an_acl_is_changed_with_everything_below_it_and_digests_stay_hidden() {
     let acl =
         |answer: Value| answer["acl"].as_array().unwrap().iter().map(|entry| entry["id"].as_str().unwrap().to_owned()).collect::<Vec<_>>();
     assert_eq!(acl(desk.znode("/a/b").await.1), ["anyone", "ann:x"], "that of its parent, masked");
-    // What was shown goes back as it was shown, and means what it meant.
+    // A masked digest that is sent back stands for the original one.
     let shown = json!(["world:anyone:cdrwa", "digest:ann:x:rw"]);
     let changed = desk.done("acl", json!({ "path": desk.at("/a"), "version": 0, "acl": shown, "below": 2 })).await;
     let (raw, _) = desk.other().await.get_acl(&desk.at("/a/b")).await.unwrap();
@@ -135,7 +135,7 @@ async fn an_acl_is_changed_with_everything_below_it_and_digests_stay_hidden() {
     assert_eq!(desk.znode("/a/b").await.1["acl"][1]["write"], false);
 }
 
-/// ZooKeeper takes no ACL into a transaction: each is a write of its own, and one of them may be refused.
+/// ZooKeeper has no `setACL` in transactions, so each is a separate write that can fail.
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_change_that_ends_half_way_says_how_far_it_got_and_that_part_is_undone() {
@@ -164,7 +164,7 @@ async fn a_page_whose_znode_was_written_meanwhile_keeps_what_was_typed_and_shows
     assert!(page.contains("a=1\nb=2") && page.contains("name=\"version\""), "{page}");
     desk.other().await.set_data(&path, b"a=9\nb=2\nc=3\nd=4\ne=5\n", None).await.unwrap();
 
-    // A browser sends line ends in its own way.
+    // Browsers send CRLF line endings.
     let typed = "a=1\r\nb=2\r\nc=3\r\nd=4\r\ne=7\r\n";
     let was = "a=1\r\nb=2\r\nc=3\r\nd=4\r\ne=5\r\n";
     let form = [("path", path.as_str()), ("version", "0"), ("data", typed), ("was", was), ("written", "text"), ("reason", "CHG-8")];
@@ -191,7 +191,7 @@ async fn a_quota_is_set_counted_by_the_servers_changed_and_taken_away() {
     }
     assert!(desk.refused("quota", json!({ "path": top })).await.contains("has no quota"));
     let set = desk.done("quota", json!({ "path": top, "znodes": 1, "hardBytes": 1000, "version": -1 })).await;
-    // The servers have counted, and the quota counts for what is below, too.
+    // The servers have counted the usage, and the quota also applies to descendants.
     let quota = desk.znode("/q/a").await.1["quota"].clone();
     let told = ["path", "znodes", "bytes", "hardBytes", "usedZnodes", "usedBytes"].map(|key| quota[key].clone());
     assert_eq!(told, [json!(top), json!(1), Value::Null, json!(1000), json!(2), json!(10)], "{quota}");
@@ -216,7 +216,7 @@ async fn a_quota_is_set_counted_by_the_servers_changed_and_taken_away() {
 async fn of_secrets_nothing_is_kept_and_so_nothing_can_be_undone() {
     let desk = Desk::new("secret").await;
     let client = desk.other().await;
-    // The root of secrets belongs to the configuration of these tests.
+    // The test configuration lists `/secrets` as secret.
     let _ = client.create("/secrets", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await;
     let path = format!("/secrets{}", desk.root);
     desk.done("create", json!({ "path": path, "text": "hunter2" })).await;

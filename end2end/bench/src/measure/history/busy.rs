@@ -1,5 +1,6 @@
-//! The numbers of an ensemble that never rests, in the format in which they are stored (`server/store/src/history/packed.rs`). Random numbers compress
-//! worse than real ones.
+//! Generates the metrics of a constantly busy ensemble, in the storage format of `server/store/src/history`.
+//!
+//! Random numbers compress worse than real ones.
 
 use std::io::Read;
 
@@ -24,7 +25,7 @@ impl Members {
         Self { lines, random: StdRng::seed_from_u64(ensemble.0.into()) }
     }
 
-    /// One row.
+    /// Returns the packed row for the next hour.
     pub fn next_hour(&mut self) -> Outcome<Vec<u8>> {
         let mut lines = Vec::new();
         for (metric, myid, value) in &mut self.lines {
@@ -41,7 +42,10 @@ impl Members {
     }
 }
 
-/// Role, latency, outstanding requests, lag, connections, znodes, kB of data, fsync time, and MB of heap, which fills until it is collected.
+/// Returns the next value of a metric.
+///
+/// In order, the metrics are role, latency, outstanding requests, lag, connections, znodes, data in kB, fsync time, and heap in MB, which
+/// grows until a garbage collection.
 fn next(metric: u8, myid: u8, before: i64, random: &mut StdRng) -> i64 {
     let spike = if random.random_ratio(1, 200) { random.random_range(2..20) } else { 1 };
     match metric {

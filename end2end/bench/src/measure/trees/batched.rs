@@ -1,4 +1,4 @@
-//! The fastest walk known: multi-reads that never pause, in no order, and with nothing done to what they bring.
+//! The fastest known tree walk: pipelined, unordered multi-reads that discard the data.
 
 use futures::{StreamExt, stream::FuturesUnordered};
 use zookeeper_client::{Client, MultiReadResult};
@@ -13,7 +13,7 @@ enum Read {
     Children(String),
 }
 
-/// Reads every znode with its data, and answers how many there were.
+/// Reads every znode with its data, and returns their number.
 pub async fn walk(client: &Client, root: &str) -> Outcome<usize> {
     let (mut waiting, mut under_way, mut znodes) = (vec![Read::Data(root.to_owned())], FuturesUnordered::new(), 0);
     loop {

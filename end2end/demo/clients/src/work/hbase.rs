@@ -1,4 +1,4 @@
-//! An HBase: one master, two region servers, their ephemerals, and a heartbeat written to the replication state.
+//! Imitates HBase: a master and two region servers, which own ephemeral znodes and write a heartbeat to the replication state.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Services that register themselves as Curator's service discovery does, and a counter of stock that they share.
+//! Imitates services that register through Curator's service discovery and share a stock counter.
 
 use std::time::Duration;
 
@@ -51,7 +51,7 @@ impl Worker for Instance {
         .boxed()
     }
 
-    /// A shared counter: read, add one, write with the version that was read. Whoever is late tries again next time.
+    /// Increments the shared counter with a versioned write. The loser of a race tries again on its next tick.
     fn tick<'a>(&'a self, client: &'a Client, _number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
             let path = "/inventory/counters/stock-moves";

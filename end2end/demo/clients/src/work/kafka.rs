@@ -1,4 +1,4 @@
-//! A Kafka in ZooKeeper mode: the tree that its brokers make, three brokers with their ephemerals, one of them controller.
+//! Imitates Kafka in ZooKeeper mode: its tree, and three brokers with ephemeral znodes, one of which is the controller.
 
 use std::time::Duration;
 
@@ -82,7 +82,7 @@ impl Worker for Broker {
         .boxed()
     }
 
-    /// Takes the controller's place where it is free, and as leader of some partitions notes their in-sync replicas.
+    /// Becomes the controller if there is none, then writes the in-sync replicas of a partition, as its leader would.
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
             let claim = format!(r#"{{"version":2,"brokerid":{},"timestamp":"1763900000000","kraftControllerEpoch":-1}}"#, self.id);

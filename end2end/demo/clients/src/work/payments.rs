@@ -1,4 +1,4 @@
-//! Workers of a payment service as Curator's recipes make them: a leader's election, locks held for a moment, a queue that is filled and drained.
+//! Imitates payment workers that use Curator's recipes: leader election, short-lived locks and a queue.
 
 use std::time::Duration;
 
@@ -48,7 +48,7 @@ impl Worker for Payer {
             tree::compete(client, "/payments/leader/current", &format!("payments-{}", self.number)).await?;
             let lock = format!("/payments/locks/ledger/payments-{}", self.number);
             tree::hold(client, &lock, "").await?;
-            // The first two bring work, the others take it away.
+            // The first two workers are producers, and the others are consumers.
             if self.number < 2 {
                 let task = format!(r#"{{"batch":{number},"from":"payments-{}"}}"#, self.number);
                 let sequential = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());

@@ -1,4 +1,4 @@
-//! A SolrCloud: collections, configurations, live nodes, an overseer's election, and one collection with 20,000 children to page through.
+//! Imitates SolrCloud: collections, configurations, live nodes, the overseer election, and a znode with 20,000 children to page through.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::{
 };
 
 const NODES: usize = 4;
-/// What makes a children's answer large: the terms of one collection.
+/// The znode with a large list of children: the terms of one collection.
 const TERMS: &str = "/collections/catalog/terms";
 const TERM_COUNT: usize = 20_000;
 const COLLECTIONS: [&str; 5] = ["catalog", "customers", "articles", "suggestions", "logs-2026"];
@@ -69,7 +69,7 @@ impl Worker for Node {
         .boxed()
     }
 
-    /// One node is overseer and publishes the state of collections; each node leads some shards.
+    /// Competes to be the overseer and a shard leader, then publishes the state of a collection.
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
             let claim = format!(r#"{{"id":"{}-n_{:010}"}}"#, node_name(self.number), self.number);
