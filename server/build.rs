@@ -4,7 +4,7 @@
 //! If it is unset, a release build compiles the bundle itself, which `cargo install` needs. If the wasm target isn't installed, the bundle
 //! is left out; the pages work without it. Development builds read it from `site_root`.
 
-#![expect(clippy::disallowed_methods, reason = "cargo tells a build script everything by its environment")]
+#![expect(clippy::disallowed_methods, reason = "cargo configures build scripts through the environment")]
 
 use std::{
     env,

@@ -83,7 +83,7 @@ players() {
   runs kwok || start kwok "$KWOK/kwok" --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --config "$KWOK/stages.yaml" --config "$REPO/end2end/bench/pods.yaml" \
     --manage-all-nodes=false --manage-nodes-with-annotation-selector=kwok.x-k8s.io/node=fake --node-lease-duration-seconds=40
   runs farm || start farm "$(binary menagerie-bench)" "${SIZE[@]}" farm ${NO_ADMIN_SERVERS:+--without-admin-servers}
-  until_ok 30 grep -q 'the farm answers' "$RUN/farm.log"
+  until_ok 30 grep -q 'the farm is listening' "$RUN/farm.log"
 }
 
 # The demo's single server, with a heap for that many znodes and the JVM's usual compiler and collector.

@@ -25,5 +25,5 @@ meanwhile without-node checks_without_node
 "$TIERS/cluster.sh" smoke
 "$TIERS/cluster.sh" down
 joined without-node
-"$TIERS/cluster.sh" audit the_tests_asked_for_nothing_but
+"$TIERS/cluster.sh" audit requests_use_only_granted_permissions
 MENAGERIE_DEMO=e2e "$TIERS/browser.sh" main

@@ -40,11 +40,13 @@ pub struct Panel {
 pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Panel> {
     let clock = Clock;
     let store = Store::connect_lazy(&config.database_url)
-        .map_err(|error| Error::internal("could not understand configuration key `database_url`").because(error))?;
+        .map_err(|error| Error::internal("could not parse configuration key `database_url`").because(error))?;
     let clusters = Clusters::connect(&config.clusters);
     let (refusals, denials) = Denials::channel();
-    let company = Company::of(&config, clock).map_err(|error| Error::internal("could not set up the company's sign-in").because(error))?;
-    let key = config.read_encryption_key().map_err(|error| Error::internal("could not read the key for credentials").because(error))?;
+    let company = Company::of(&config, clock).map_err(|error| Error::internal("could not set up OpenID Connect").because(error))?;
+    let key = config
+        .read_encryption_key()
+        .map_err(|error| Error::internal("could not read the encryption key for credentials").because(error))?;
     let archive =
         menagerie_integrations::archive::of(&config.backup).map_err(|error| Error::internal("could not set up backups").because(error))?;
     let present = Arc::new(Present::default());

@@ -87,7 +87,7 @@ async fn serve_from(
     is_seen: bool,
 ) -> Result<ExitCode, String> {
     let postgres = postgres::Postgres::start(&folder, purpose).await?;
-    println!("{} kept in {}. Ctrl-C ends it.", counted(clusters.len()), folder.path().display());
+    println!("{} stored in {}. Press Ctrl-C to stop.", counted(clusters.len()), folder.path().display());
     let mut config = configure(postgres.url(), clusters);
     config.encryption_key_file = Some(folder.key()?);
     let note = folder.note();
@@ -100,8 +100,8 @@ async fn serve_from(
 
 fn counted(clusters: usize) -> String {
     match clusters {
-        1 => "One cluster of your kubeconfig; accounts and history are".into(),
-        n => format!("{n} clusters of your kubeconfig; accounts and history are"),
+        1 => "One cluster found in your kubeconfig; accounts and history are".into(),
+        n => format!("{n} clusters found in your kubeconfig; accounts and history are"),
     }
 }
 
@@ -116,8 +116,8 @@ async fn greet(services: &Services, note: &Path, address: SocketAddr, is_seen: b
     let door = format!("http://{address}{}", menagerie_routes::enter(&secret));
     // The file only improves the error message of a second instance.
     let _ = fs::write(note, format!("http://{address}/"));
-    println!("Menagerie is at http://{address}/. Signed in by this address, which is good once:\n\n    {door}\n");
+    println!("Menagerie is at http://{address}/. Sign in with this one-time link:\n\n    {door}\n");
     if is_seen && open::that_detached(&door).is_err() {
-        println!("No browser could be opened: open it yourself.");
+        println!("Could not open a browser. Open the link manually.");
     }
 }

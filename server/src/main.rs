@@ -140,7 +140,7 @@ mod tests {
         let mut today = BTreeSet::new();
         describe("menagerie", &Cli::command(), &mut today);
         let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt").unwrap().lines().map(str::to_owned).collect();
-        assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released, and gone or changed");
+        assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released flags were removed or changed");
         assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/flags.txt");
     }
 }

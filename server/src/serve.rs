@@ -58,14 +58,14 @@ pub(crate) async fn run_and<F: Future<Output = ()> + Send + 'static>(
     let served = tokio::select! {
         served = serving.into_future() => served.is_ok(),
         () = drained(&stop) => {
-            error!("some requests did not end within {} s", DRAIN.as_secs());
+            error!("some requests did not finish within {} s", DRAIN.as_secs());
             true
         }
     };
     stop.cancel();
     tasks.close();
     if tokio::time::timeout(DRAIN, tasks.wait()).await.is_err() {
-        error!("some tasks did not end within {} s", DRAIN.as_secs());
+        error!("some tasks did not finish within {} s", DRAIN.as_secs());
     }
     info!("stopped");
     if served { ExitCode::SUCCESS } else { ExitCode::FAILURE }
@@ -101,7 +101,7 @@ async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
 async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: CancellationToken) {
     let served = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
     if let Err(error) = served {
-        error!(error = %error, "could not go on serving metrics");
+        error!(error = %error, "could not serve metrics");
     }
 }
 
@@ -116,7 +116,7 @@ fn start_logs(config: &LogConfig) {
         LogFormat::Text => lines.init(),
     }
     if let Some(fault) = fault {
-        warn!("configuration key `log.filter`: {fault}; everything from `info` on is logged");
+        warn!("configuration key `log.filter`: {fault}; falling back to `info`");
     }
     panics::to_log();
 }

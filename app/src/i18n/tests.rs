@@ -9,15 +9,15 @@ const FIRST_PAGE: [&str; 11] = [
     "pages/fleet.rs",
     "pages/fleet",
     "pages/not_found.rs",
-    "parts/forbidden.rs",
-    "parts/operation_chip.rs",
-    "parts/page_title.rs",
-    "parts/strip.rs",
+    "components/forbidden.rs",
+    "components/operation_chip.rs",
+    "components/page_title.rs",
+    "components/quorum_bar.rs",
     "state",
     "ui",
 ];
 /// Files that first check that the other messages have loaded, or use them only on the server.
-const CAREFUL: [&str; 3] = ["layout/crumbs.rs", "ui/problem.rs", "state/address.rs"];
+const CAREFUL: [&str; 3] = ["layout/breadcrumbs.rs", "ui/problem.rs", "state/url.rs"];
 
 fn named(path: &Path) -> Vec<String> {
     if path.is_dir() {
@@ -25,12 +25,12 @@ fn named(path: &Path) -> Vec<String> {
     }
     let text = fs::read_to_string(path).unwrap();
     let group = |after: &str| after.trim_start_matches('.').chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-    text.split("words()").skip(1).filter(|_| !CAREFUL.iter().any(|careful| path.ends_with(careful))).map(group).collect()
+    text.split("messages()").skip(1).filter(|_| !CAREFUL.iter().any(|careful| path.ends_with(careful))).map(group).collect()
 }
 
 #[test]
 fn the_first_page_names_only_the_words_that_come_with_it() {
-    let (_, fields) = include_str!("../../i18n/src/lib.rs").split_once("pub struct Words {").unwrap();
+    let (_, fields) = include_str!("../../i18n/src/lib.rs").split_once("pub struct Messages {").unwrap();
     let (fields, _) = fields.split_once('}').unwrap();
     let mut groups: Vec<_> =
         FIRST_PAGE.iter().flat_map(|part| named(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(part))).collect();

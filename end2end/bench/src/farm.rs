@@ -25,7 +25,7 @@ pub async fn serve(with_admin_servers: bool) -> Outcome {
     setrlimit(Resource::Nofile, Rlimit { current: files.maximum, ..files })?;
     let (clients, admins) = (listen(CLIENT_PORT)?, with_admin_servers.then(|| listen(ADMIN_PORT)).transpose()?);
     let answers = Arc::new(Answers::new());
-    println!("the farm answers");
+    println!("the farm is listening");
     loop {
         let (stream, is_admin) = tokio::select! {
             accepted = clients.accept() => (accepted?.0, false),

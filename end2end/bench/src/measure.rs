@@ -72,10 +72,7 @@ enum Figures {
 
 /// Runs the selected measurements in order and prints the report.
 pub async fn run(arguments: Arguments) -> Outcome {
-    println!(
-        "{} processes ran or waited for a core in the last minute; panel, load and Kubernetes share this machine",
-        process::load_average()?
-    );
+    println!("one-minute load average: {}; Menagerie, the load generator and Kubernetes share this machine", process::load_average()?);
     let wanted = |figures| arguments.only.is_empty() || arguments.only.contains(&figures);
     let mut report = Report::default();
     // The first start isn't measured, because it creates the tables, the administrator and the token.

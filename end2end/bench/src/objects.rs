@@ -66,13 +66,13 @@ async fn until_all_run(sets: &Api<StatefulSet>) -> Outcome {
     for _ in 0..300 {
         let ready: i32 =
             sets.list(&ListParams::default().labels("instance")).await?.iter().filter_map(|s| s.status.as_ref()?.ready_replicas).sum();
-        println!("{ready} pods run");
+        println!("{ready} pods are ready");
         if ready >= Ensemble::all().map(|ensemble| i32::from(ensemble.size())).sum() {
             return Ok(());
         }
         tokio::time::sleep(Duration::from_secs(3)).await;
     }
-    Err(Failure::from("not every pod came to run"))
+    Err(Failure::from("timed out waiting for all pods to be ready"))
 }
 
 fn node(i: u16) -> Value {

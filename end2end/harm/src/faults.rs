@@ -31,7 +31,7 @@ async fn around(site: &Arc<Site>, whose: &str) {
         let done = if whose == "panel" { panel::strike(site, &mut dice).await } else { members::strike(site, &mut dice).await };
         drop(turn);
         if let Err(error) = done {
-            site.story.say(ALL, format!("a fault could not be made: {error}"));
+            site.story.say(ALL, format!("could not inject a fault: {error}"));
         }
     }
 }

@@ -61,7 +61,7 @@ pub async fn close(site: &Site) -> Outcome {
     verify.args(["audit", "verify", "--config"]).arg(site.replicas[0].configuration());
     match said(verify, "") {
         Ok(verified) => site.story.say(ALL, format!("audit: {}", verified.trim())),
-        Err(broken) => site.story.violation(ALL, 0, format!("the audit is no whole chain: {broken}")),
+        Err(broken) => site.story.violation(ALL, 0, format!("the audit chain is broken: {broken}")),
     }
     Ok(())
 }

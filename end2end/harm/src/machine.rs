@@ -12,7 +12,7 @@ const PAUSE: Duration = Duration::from_secs(5);
 pub async fn watch(site: Arc<Site>) {
     loop {
         let waited = ["cpu", "io", "memory"].map(|what| format!("{what} {} %", waited(what).unwrap_or_else(|| "?".into())));
-        site.story.tell(ALL, format!("machine: somebody waits for {}", waited.join(", ")));
+        site.story.tell(ALL, format!("host pressure: {}", waited.join(", ")));
         sleep(PAUSE).await;
     }
 }

@@ -37,7 +37,7 @@ async fn main() -> Outcome<ExitCode> {
     // Fails only if a provider is already installed.
     drop(rustls::crypto::ring::default_provider().install_default());
     let play = Play::parse();
-    println!("seed {}; the whole story is written to {}", play.seed, play.log.display());
+    println!("seed {}; the full log is written to {}", play.seed, play.log.display());
     let site = Site::open(play).await?;
     tokio::select! {
         played = run(&site) => played?,

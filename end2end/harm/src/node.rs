@@ -62,7 +62,7 @@ impl CutOff<'_> {
 impl Drop for CutOff<'_> {
     fn drop(&mut self) {
         if let Err(error) = self.rules("-D") {
-            eprintln!("{} stays cut off: {error}", self.ip);
+            eprintln!("{} is still partitioned: {error}", self.ip);
         }
     }
 }

@@ -50,7 +50,7 @@ pub async fn live(site: Arc<Site>, kind: Kind, which: u16) {
     while player.site.goes_on() {
         player.number += 1;
         if let Err(error) = player.turn().await {
-            player.site.story.say(player.word, format!("could not go on: {error}"));
+            player.site.story.say(player.word, format!("could not continue: {error}"));
             sleep(Duration::from_secs(3)).await;
         }
     }
@@ -161,7 +161,7 @@ impl Player {
 
     async fn leave(&mut self) {
         if let Err(error) = self.settle().await {
-            self.site.story.say(self.word, format!("could not look at the end: {error}"));
+            self.site.story.say(self.word, format!("could not run the final check: {error}"));
         }
         self.forget_clients();
     }

@@ -93,20 +93,17 @@ impl Display for Counts {
         for ((ensemble, deed, outcome), count) in &self.operations {
             writeln!(f, "  {ensemble:<9} {deed:<22} {outcome:<10} {count:>5}")?;
         }
-        writeln!(f, "\nBlocked, and so not begun: {}", self.blocked.values().sum::<u32>())?;
+        writeln!(f, "\nBlocked requests: {}", self.blocked.values().sum::<u32>())?;
         for ((ensemble, deed, by), count) in &self.blocked {
             writeln!(f, "  {ensemble:<9} {deed:<22} {count:>5}  {by}")?;
         }
-        writeln!(f, "\nFaults: {}, and {} kills of a replica among them", self.faults.values().sum::<u32>(), self.kills)?;
+        writeln!(f, "\nFaults: {}, including {} replica kills", self.faults.values().sum::<u32>(), self.kills)?;
         for (kind, count) in &self.faults {
             writeln!(f, "  {kind:<54} {count:>5}")?;
         }
-        writeln!(f, "  members taken away in the moment in which another was lost {:>5}", self.moments)?;
-        writeln!(f, "  writes lost by a release of which plans warn, as they said {:>24}", self.known_losses)?;
-        writeln!(
-            f,
-            "\nLongest stall of writes by kind of step (without any fault at the time, and at all); those without one are left out:"
-        )?;
+        writeln!(f, "  members removed just as another went down {:>18}", self.moments)?;
+        writeln!(f, "  writes lost by a release that plans warn about {:>13}", self.known_losses)?;
+        writeln!(f, "\nLongest write stall by kind of step (without faults, and overall); steps without a stall are omitted:")?;
         for (step, [calm, all]) in self.stalls.iter().filter(|(_, [_, all])| !all.is_zero()) {
             writeln!(f, "  {:>6.1} s {:>6.1} s  {step}", calm.as_secs_f64(), all.as_secs_f64())?;
         }

@@ -98,7 +98,7 @@ async fn client(kubeconfig: &Path) -> Result<Client, Trouble> {
 /// Runs one worker per kind, as the real operator does by default.
 async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, collect_after_seconds: i64) -> Result<(), Trouble> {
     let platform = Platform::new(client(kubeconfig).await?, namespace).await;
-    println!("the stand-in for OpenSaola's operator serves {}", platform.data_namespace);
+    println!("the fake OpenSaola operator is serving {}", platform.data_namespace);
     tokio::join!(
         install::run(&platform),
         middleware::run(&platform),

@@ -1,4 +1,4 @@
-//! Who asks, the own password, and tokens.
+//! Endpoints for the caller's identity, password and API tokens.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Who asks, and what they may do.
+/// Returns your account and permissions.
 #[utoipa::path(get, path = "/me", tag = "access", operation_id = "getMe", responses((status = 200, body = Me)))]
 pub(super) async fn me(Extension(cx): Extension<OpContext>) -> Json<Me> {
     let rights = cx.rights();
@@ -30,9 +30,9 @@ pub(super) async fn me(Extension(cx): Extension<OpContext>) -> Json<Me> {
     })
 }
 
-/// Changes the own password; all own web sessions end. A token changes no password: this needs a web session.
+/// Changes your password and ends all your web sessions. Requires a web session, not a token.
 #[utoipa::path(post, path = "/me/password", tag = "access", operation_id = "changePassword", request_body = NewPassword,
-    responses((status = 204, description = "It is changed.")))]
+    responses((status = 204, description = "The password was changed.")))]
 pub(super) async fn change_password(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -42,7 +42,7 @@ pub(super) async fn change_password(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Tokens, newest first: one's own; everybody's for an administrator of everything.
+/// Lists your tokens, newest first. Administrators of all scopes see every account's tokens.
 #[utoipa::path(get, path = "/tokens", tag = "access", operation_id = "listTokens", responses((status = 200, body = Page<Token>)))]
 pub(super) async fn tokens(
     State(services): State<Arc<Services>>,
@@ -51,7 +51,7 @@ pub(super) async fn tokens(
     Ok(whole(services.list_tokens(&cx).await?.rows))
 }
 
-/// Makes a token. Its secret is in this answer and nowhere else. Tokens make no tokens: this needs a web session.
+/// Creates a token. Its secret appears only in this response. Requires a web session, not a token.
 #[utoipa::path(post, path = "/tokens", tag = "access", operation_id = "createToken", request_body = NewToken, responses((status = 201, body = Secret)))]
 pub(super) async fn create_token(
     State(services): State<Arc<Services>>,
@@ -63,18 +63,18 @@ pub(super) async fn create_token(
     Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: Some(fresh.secret) })))
 }
 
-/// The id in an address.
+/// An ID in the URL path.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// As a list or the answer to a POST gave it.
+    /// The ID, as returned by a list or create request.
     #[param(example = "0199c0de-0000-7000-8000-000000000003")]
     pub(super) id: String,
 }
 
 /// Revokes a token.
 #[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(Address),
-    responses((status = 204, description = "It is revoked.")))]
+    responses((status = 204, description = "The token was revoked.")))]
 pub(super) async fn revoke_token(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

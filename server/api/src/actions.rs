@@ -1,4 +1,6 @@
-//! Create, scale, restart, upgrade, repair, replace, stop, start, delete: the plan with `dryRun=true`, else the operation.
+//! Endpoints that create, scale, restart, upgrade, repair, stop, start or delete an ensemble, or replace a member.
+//!
+//! Each returns the plan with `dryRun=true`, and starts an operation otherwise.
 
 use std::sync::Arc;
 
@@ -21,9 +23,9 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Makes an ensemble.
+/// Creates an ensemble.
 #[utoipa::path(post, path = "/ensembles", tag = "ensembles", operation_id = "createEnsemble", params(Mode), request_body = NewEnsemble,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -41,7 +43,7 @@ pub(super) async fn create(
 /// Changes the number of voters, one member at a time.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/scale", tag = "ensembles", operation_id = "scaleEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -54,10 +56,10 @@ pub(super) async fn scale(
     act(&services, &cx, &address.into(), intent, mode, &headers, Confirm { reason: to.reason, plan: to.plan }).await
 }
 
-/// Restarts every member: by this panel, the leader last, or by whoever runs the ensemble.
+/// Restarts every member, either through Menagerie, with the leader last, or through the ensemble's operator or controller.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restart", tag = "ensembles", operation_id = "restartEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn restart(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -70,10 +72,10 @@ pub(super) async fn restart(
     act(&services, &cx, &address.into(), intent, mode, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
 }
 
-/// Deletes the object that a person declares, and with it the members; the volumes only where that is asked for.
+/// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/delete", tag = "ensembles", operation_id = "deleteEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Delete,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -86,10 +88,10 @@ pub(super) async fn delete(
     act(&services, &cx, &address.into(), intent, mode, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
 }
 
-/// Puts an ensemble right whose change came to nothing: what its healthy members run is restored, and only pods that do not serve are replaced.
+/// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/repair", tag = "ensembles", operation_id = "repairEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn repair(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -101,10 +103,10 @@ pub(super) async fn repair(
     act(&services, &cx, &address.into(), Intent::Repair, mode, &headers, confirm).await
 }
 
-/// Replaces a member that is lost for good: what is left of it is deleted, and the others fill the new one.
+/// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/replace", tag = "ensembles", operation_id = "replaceMember",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ReplaceMember,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn replace(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -117,10 +119,10 @@ pub(super) async fn replace(
     act(&services, &cx, &address.into(), intent, mode, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
 }
 
-/// Ends every member and keeps their volumes: nobody is served until it is started again.
+/// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/stop", tag = "ensembles", operation_id = "stopEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn stop(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -132,10 +134,10 @@ pub(super) async fn stop(
     act(&services, &cx, &address.into(), Intent::Stop, mode, &headers, confirm).await
 }
 
-/// Brings the members of a stopped ensemble back, as many as there were.
+/// Starts a stopped ensemble with its previous number of members.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/start", tag = "ensembles", operation_id = "startEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn start(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -150,7 +152,7 @@ pub(super) async fn start(
 /// Changes ZooKeeper's version, one member at a time.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/upgrade", tag = "ensembles", operation_id = "upgradeEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = UpgradeTo,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn upgrade(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

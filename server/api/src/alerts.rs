@@ -1,4 +1,4 @@
-//! Alerts, their mutes and their thresholds.
+//! Endpoints for alerts, mutes and thresholds.
 
 use std::sync::Arc;
 
@@ -17,12 +17,12 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Where.
+/// The scope to filter by.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Within {
-    /// `cluster`, `cluster/namespace` or `cluster/namespace/name`; everything without it.
+    /// `cluster`, `cluster/namespace` or `cluster/namespace/name`. Defaults to the whole fleet.
     #[param(value_type = Option<String>, example = "alpha/orders")]
     scope: Option<Scope>,
 }
@@ -33,7 +33,7 @@ impl Within {
     }
 }
 
-/// Alerts that fire, the most urgent first.
+/// Lists firing alerts, most urgent first.
 #[utoipa::path(get, path = "/alerts", tag = "alerts", operation_id = "listAlerts", params(Within),
     responses((status = 200, body = Page<Alert>)))]
 pub(super) async fn list(
@@ -45,7 +45,7 @@ pub(super) async fn list(
     whole(rows.into_iter().map(|row| Alert::of(row.alert, row.muted_until, services.clock.now())).collect())
 }
 
-/// The last 50 alerts that were resolved, newest first.
+/// Lists the last 50 resolved alerts, newest first.
 #[utoipa::path(get, path = "/alerts/resolved", tag = "alerts", operation_id = "listResolvedAlerts", params(Within),
     responses((status = 200, body = Page<Alert>)))]
 pub(super) async fn resolved(
@@ -57,9 +57,9 @@ pub(super) async fn resolved(
     Ok(whole(alerts.into_iter().map(|alert| Alert::of(alert, None, services.clock.now())).collect()))
 }
 
-/// Says that the caller sees to an alert. It goes on firing.
+/// Acknowledges an alert to show that the caller is handling it. The alert keeps firing.
 #[utoipa::path(post, path = "/alerts/{id}/acknowledge", tag = "alerts", operation_id = "acknowledgeAlert", params(Address),
-    responses((status = 204, description = "It is acknowledged.")))]
+    responses((status = 204, description = "The alert was acknowledged.")))]
 pub(super) async fn acknowledge(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -69,7 +69,7 @@ pub(super) async fn acknowledge(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Mutes that have not ended.
+/// Lists active mutes.
 #[utoipa::path(get, path = "/alert-mutes", tag = "alerts", operation_id = "listMutes", params(Within),
     responses((status = 200, body = Page<Mute>)))]
 pub(super) async fn mutes(
@@ -80,7 +80,7 @@ pub(super) async fn mutes(
     whole(services.list_mutes(&cx, &within.text()))
 }
 
-/// Mutes alerts: they are listed, and not sent until its end.
+/// Mutes alerts. They are still listed, but not sent until the mute ends.
 #[utoipa::path(post, path = "/alert-mutes", tag = "alerts", operation_id = "muteAlerts", request_body = NewMute,
     responses((status = 201, body = Created)))]
 pub(super) async fn mute(
@@ -91,9 +91,9 @@ pub(super) async fn mute(
     Ok((StatusCode::CREATED, Json(Created { id: services.mute_alerts(&cx, &new.into()).await? })))
 }
 
-/// Ends a mute. What still fires is sent.
+/// Ends a mute. Alerts that are still firing are then sent.
 #[utoipa::path(delete, path = "/alert-mutes/{id}", tag = "alerts", operation_id = "unmuteAlerts", params(Address),
-    responses((status = 204, description = "It has ended.")))]
+    responses((status = 204, description = "The mute has ended.")))]
 pub(super) async fn unmute(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -103,7 +103,7 @@ pub(super) async fn unmute(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The rules as they are applied.
+/// Lists the alert rules with their effective thresholds.
 #[utoipa::path(get, path = "/alert-rules", tag = "alerts", operation_id = "listAlertRules", params(Within),
     responses((status = 200, body = Page<AlertRule>)))]
 pub(super) async fn rules(
@@ -114,7 +114,7 @@ pub(super) async fn rules(
     whole(services.alert_rules(&cx, &within.text()).rules)
 }
 
-/// Thresholds that differ from the defaults.
+/// Lists the thresholds that override the defaults.
 #[utoipa::path(get, path = "/alert-thresholds", tag = "alerts", operation_id = "listThresholds", params(Within),
     responses((status = 200, body = Page<Threshold>)))]
 pub(super) async fn thresholds(
@@ -125,7 +125,7 @@ pub(super) async fn thresholds(
     whole(services.list_thresholds(&cx, &within.text()))
 }
 
-/// Sets a threshold. One for the same rule, scope and labels is replaced.
+/// Sets a threshold, replacing any with the same rule, scope and labels.
 #[utoipa::path(post, path = "/alert-thresholds", tag = "alerts", operation_id = "setThreshold", request_body = NewThreshold,
     responses((status = 201, body = Created)))]
 pub(super) async fn set_threshold(
@@ -138,7 +138,7 @@ pub(super) async fn set_threshold(
 
 /// Removes a threshold.
 #[utoipa::path(delete, path = "/alert-thresholds/{id}", tag = "alerts", operation_id = "removeThreshold", params(Address),
-    responses((status = 204, description = "It is removed.")))]
+    responses((status = 204, description = "The threshold was removed.")))]
 pub(super) async fn remove_threshold(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

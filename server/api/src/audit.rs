@@ -1,4 +1,4 @@
-//! The audit, as far as the roles reach.
+//! Endpoints for the audit log, limited to what the caller's roles cover.
 
 use std::sync::Arc;
 
@@ -21,36 +21,36 @@ use crate::problem::Refusal;
 
 const LIST: &str = "audit";
 
-/// Filters of the list.
+/// Filters for audit events.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Filters {
-    /// Part of a name.
+    /// Part of the actor's name.
     #[param(nullable = false)]
     actor: Option<String>,
     /// `cluster/namespace/name`, or a part of it.
     #[param(nullable = false)]
     ensemble: Option<String>,
-    /// An action's word.
+    /// The action, such as `restart`.
     #[param(nullable = false)]
     action: Option<String>,
     /// `started`, `done`, `refused` or `failed`.
     #[param(nullable = false)]
     result: Option<String>,
-    /// Not before: RFC 3339, or a day.
+    /// The earliest time to include, as an RFC 3339 timestamp or a date.
     #[param(nullable = false)]
     since: Option<String>,
-    /// Not after: RFC 3339, or a day.
+    /// The latest time to include, as an RFC 3339 timestamp or a date.
     #[param(nullable = false)]
     until: Option<String>,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// Events, newest first, 50 at a time.
+/// Lists audit events, newest first, 50 per page.
 #[utoipa::path(get, path = "/audit", tag = "audit", operation_id = "listAudit", params(Filters), responses((status = 200, body = Page<AuditEvent>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
@@ -62,7 +62,7 @@ pub(super) async fn list(
     Ok(Json(Page { items: page.events.into_iter().map(AuditEvent::from).collect(), next, total: Some(page.matched.into()) }))
 }
 
-/// What the filters ask for; one that means nothing is refused.
+/// Converts the filters to a query. Fails if a filter or the cursor is invalid.
 pub(super) fn query(filters: &Filters) -> Result<AuditQuery> {
     let before: Option<i64> = cursor::read(LIST, filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
@@ -78,14 +78,14 @@ pub(super) fn query(filters: &Filters) -> Result<AuditQuery> {
     };
     match unreadable(&query) {
         Some(name) => {
-            let why = "It means nothing there.".into();
-            Err(Error::new(AppError::BadParameter { name, why }, "could not read a filter of the audit"))
+            let why = "The value is not valid for this filter.".into();
+            Err(Error::new(AppError::BadParameter { name, why }, "could not parse an audit filter"))
         }
         None => Ok(query),
     }
 }
 
-/// Checks every record's hash against the one before, from the first to the last. Needs the right to read the whole audit.
+/// Verifies the hash chain from the first record to the last. Requires permission to read the whole audit log.
 #[utoipa::path(get, path = "/audit/chain", tag = "audit", operation_id = "verifyAudit", responses((status = 200, body = AuditChain)))]
 pub(super) async fn chain(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Result<Json<AuditChain>, Refusal> {
     Ok(Json(services.check_audit(&cx).await?.into()))

@@ -1,4 +1,4 @@
-//! The audit as a file, for spreadsheets and for programs. It is read piece by piece while it is sent, so its length costs no memory.
+//! Exports the audit log as CSV or JSON Lines. Events are streamed in batches, so memory use doesn't grow with the log.
 
 use std::sync::Arc;
 
@@ -21,12 +21,14 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// The names of the columns; the first mark tells spreadsheets that the text is UTF-8.
+/// The column names, after a byte order mark that tells spreadsheets the text is UTF-8.
 const HEAD: &str =
     "\u{feff}number,at,endedAt,actor,token,action,ensemble,result,reason,refusal,origin,requestId,operation,before,after,hash\r\n";
 
-/// All events that match as comma-separated values, newest first. It begins with a byte order mark, as spreadsheets need it; a text that they would take for a
-/// formula has an apostrophe before it.
+/// Exports all matching events as CSV, newest first.
+///
+/// The file starts with a byte order mark, which spreadsheets need. Values that a spreadsheet would treat as a formula are prefixed with an
+/// apostrophe.
 #[utoipa::path(get, path = "/audit/export.csv", tag = "audit", operation_id = "exportAudit", params(Filters),
     responses((status = 200, content_type = "text/csv", body = String)))]
 pub(super) async fn csv(
@@ -37,7 +39,7 @@ pub(super) async fn csv(
     file(services, cx, query(&filters)?, &CSV).await
 }
 
-/// The same with one JSON object a line, each as `listAudit` answers it.
+/// Exports all matching events as JSON Lines, newest first, in the format of `listAudit`.
 #[utoipa::path(get, path = "/audit/export.jsonl", tag = "audit", operation_id = "exportAuditLines", params(Filters),
     responses((status = 200, content_type = "text/plain", body = String)))]
 pub(super) async fn lines(
@@ -48,7 +50,7 @@ pub(super) async fn lines(
     file(services, cx, query(&filters)?, &LINES).await
 }
 
-/// How a file is written.
+/// An export file format.
 struct Format {
     name: &'static str,
     content_type: &'static str,
@@ -62,7 +64,7 @@ const LINES: Format =
     Format { name: "attachment; filename=\"audit.jsonl\"", content_type: "text/plain; charset=utf-8", head: "", line: object };
 
 async fn file(services: Arc<Services>, cx: OpContext, mut query: AuditQuery, format: &'static Format) -> Result<Response, Refusal> {
-    // A refusal is an answer of its own, so the first piece is read before anything is sent.
+    // Read the first batch before sending anything, so that a failure can still become an error response.
     let (events, mut next) = services.export_audit(&cx, &query).await?;
     let pieces = async_stream::stream! {
         let text = |events: Vec<_>| events.into_iter().map(|event| (format.line)(&AuditEvent::from(event))).collect::<String>();
@@ -74,9 +76,9 @@ async fn file(services: Arc<Services>, cx: OpContext, mut query: AuditQuery, for
                     next = more;
                     yield Ok(text(events));
                 }
-                // The connection breaks, so that nobody takes a part for the whole.
+                // Abort the connection, so that the client can't mistake a truncated file for a complete one.
                 Err(refused) => {
-                    error!(request.id = cx.request_id, error = refused.chain(), "could not finish an export of the audit");
+                    error!(request.id = cx.request_id, error = refused.chain(), "could not finish an audit export");
                     yield Err(refused);
                     break;
                 }
@@ -116,7 +118,7 @@ fn separated(event: &AuditEvent) -> String {
     format!("{}{cells}\r\n", event.number)
 }
 
-/// A text as RFC 4180 quotes it. Spreadsheets calculate what begins like a formula, also within quotes.
+/// Quotes a value as in RFC 4180. Prefixes formulas with an apostrophe, because spreadsheets evaluate them even inside quotes.
 fn cell(text: &str) -> String {
     let calm = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
     if calm.is_empty() && !text.contains([',', '"', '\n', '\r']) {

@@ -1,4 +1,4 @@
-//! Copies of ensembles' znodes: backups, their restores, and a member's own snapshot.
+//! Endpoints for znode backups, restores and ZooKeeper snapshots.
 
 use std::sync::Arc;
 
@@ -15,18 +15,18 @@ use super::{
 };
 use crate::{download::attachment, problem::Refusal};
 
-/// Which one.
+/// The backup to download.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Which {
-    /// As `listBackups` tells it; without it the newest one.
+    /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
     #[serde(default)]
     #[param(nullable = false, example = "2026-12-22T02:00:04Z")]
     at: String,
 }
 
-/// Backups of an ensemble's znodes, newest first.
+/// Lists an ensemble's backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "listBackups", params(Address),
     responses((status = 200, body = Page<Backup>)))]
 pub(super) async fn list(
@@ -37,7 +37,9 @@ pub(super) async fn list(
     Ok(whole(services.list_backups(&cx, &address.into()).await?))
 }
 
-/// A backup as a file: lines as `exportZnodes` has them, packed with gzip. It has what any credential opens, so it is for administrators of the ensemble.
+/// Downloads a backup, gzipped, in the format of `exportZnodes`.
+///
+/// Only for administrators of the ensemble, because it contains everything that any credential can read.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup", tag = "znodes", operation_id = "getBackup", params(Address, Which),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn get(
@@ -49,7 +51,7 @@ pub(super) async fn get(
     Ok(attachment(services.open_backup(&cx, &address.into(), &which.at).await?))
 }
 
-/// Starts a backup now. `listBackups` shows how it ends.
+/// Starts a backup. Poll `listBackups` for the result.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "createBackup", params(Address),
     responses((status = 201, body = Backup)))]
 pub(super) async fn create(
@@ -60,7 +62,7 @@ pub(super) async fn create(
     Ok((StatusCode::CREATED, Json(services.back_up(&cx, &address.into()).await?.into())))
 }
 
-/// The last 20 restores of this ensemble's backups, newest first.
+/// Lists the last 20 restores of this ensemble's backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "listRestores", params(Address),
     responses((status = 200, body = Page<Restore>)))]
 pub(super) async fn restores(
@@ -71,7 +73,9 @@ pub(super) async fn restores(
     Ok(whole(services.list_restores(&cx, &address.into()).await?))
 }
 
-/// Starts to restore a backup into an empty ensemble, which is then compared with the backup. `listRestores` shows how it ends. Repeat a failed one to continue it.
+/// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
+///
+/// Poll `listRestores` for the result. Repeat a failed restore to resume it.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "restoreBackup", params(Address),
     request_body = NewRestore, responses((status = 201, body = Restore)))]
 pub(super) async fn restore(
@@ -83,7 +87,9 @@ pub(super) async fn restore(
     Ok((StatusCode::CREATED, Json(services.restore_backup(&cx, &address.into(), &body.into()).await?.into())))
 }
 
-/// A new snapshot in ZooKeeper's own format, from a member of 3.9.4 or newer. It has every znode regardless of ACLs, so it is for administrators, and audited.
+/// Takes a snapshot in ZooKeeper's native format, from a member running 3.9.4 or later.
+///
+/// It contains every znode regardless of ACLs, so the request is audited and only for administrators.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(Address),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn snapshot(

@@ -3,17 +3,17 @@
 use menagerie_model::znode::change::MOST_BYTES;
 use menagerie_service::package::UPLOAD;
 
-/// No form of this panel is larger, but for one.
+/// The default limit in bytes. Only package uploads and znode requests may exceed it.
 pub const BODY_LIMIT: usize = 64 * 1024;
-/// An archive with the fields around it; between pages it travels as text.
+/// The limit for a package archive plus the other form fields. Pages pass the archive on encoded as text.
 pub const UPLOAD_LIMIT: usize = UPLOAD + UPLOAD / 2;
 
-/// The data of the largest znode as base64, with the fields around it.
+/// The limit for the largest znode's data as base64, plus the other fields.
 pub const ZNODE_LIMIT: usize = MOST_BYTES + MOST_BYTES / 2;
-/// Requests about znodes without one large piece of data: typed text, or many records. Parsed, they take many times their size.
+/// The limit for znode requests that hold entered text or many records rather than one large value. Parsing multiplies their size.
 pub const ZNODE_FIELDS_LIMIT: usize = 3_000_000;
 
-/// How long the body of a request to an address may be.
+/// Returns the maximum body size in bytes for a request path.
 pub fn body_limit(path: &str) -> usize {
     let is_znode = path.contains("/znodes/") || path.starts_with("/api/v1/ensembles/") && path.contains("/znode/");
     if is_znode {

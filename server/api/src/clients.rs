@@ -1,4 +1,4 @@
-//! Who is connected to an ensemble.
+//! The endpoint for an ensemble's client sessions.
 
 use std::sync::Arc;
 
@@ -13,7 +13,9 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Sessions of clients, most requests first, each with the pod that it comes from and its ephemeral znodes. Members that do not tell are left out.
+/// Lists client sessions with their pods and ephemeral znodes, most requests first.
+///
+/// Members that don't report their sessions are omitted.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/clients", tag = "ensembles", operation_id = "listClients", params(Address),
     responses((status = 200, body = Page<Client>)))]
 pub(super) async fn list(

@@ -1,4 +1,4 @@
-//! Credentials for ensembles whose ACLs ask who a client is.
+//! Endpoints for the credentials that Menagerie uses to authenticate to ensembles.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Credentials for ensembles, within the parts that one is an administrator of. Passwords are never told.
+/// Lists the ensemble credentials in the scopes that the caller administers. Passwords are never returned.
 #[utoipa::path(get, path = "/credentials", tag = "access", operation_id = "listCredentials", responses((status = 200, body = Page<Credential>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
@@ -24,7 +24,9 @@ pub(super) async fn list(
     Ok(whole(services.list_credentials(&cx)?))
 }
 
-/// Adds a credential, for the ensembles that are in its scope now. One of the same kind, name and scope is replaced, with its password.
+/// Adds a credential for the ensembles currently in its scope.
+///
+/// Replaces any credential with the same kind, name and scope, including its password.
 #[utoipa::path(post, path = "/credentials", tag = "access", operation_id = "addCredential", request_body = NewCredential, responses((status = 201, body = Created)))]
 pub(super) async fn add(
     State(services): State<Arc<Services>>,
@@ -36,9 +38,9 @@ pub(super) async fn add(
     Ok((StatusCode::CREATED, Json(Created { id: services.add_credential(&cx, &form, &secrets).await?.0 })))
 }
 
-/// Removes a credential. Sessions that began with it are not used again.
+/// Removes a credential. ZooKeeper sessions that were opened with it are not reused.
 #[utoipa::path(delete, path = "/credentials/{id}", tag = "access", operation_id = "removeCredential", params(Address),
-    responses((status = 204, description = "It is removed.")))]
+    responses((status = 204, description = "The credential was removed.")))]
 pub(super) async fn remove(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -48,9 +50,9 @@ pub(super) async fn remove(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Lets a credential be used for an ensemble that appeared after it was added. That ensemble's members receive the password.
+/// Allows a credential to be used for an ensemble that appeared after it was added. That ensemble's members receive the password.
 #[utoipa::path(post, path = "/credentials/{id}/confirm", tag = "access", operation_id = "confirmCredential", params(Address),
-    request_body = ConfirmCredential, responses((status = 204, description = "It is confirmed.")))]
+    request_body = ConfirmCredential, responses((status = 204, description = "The credential was confirmed.")))]
 pub(super) async fn confirm(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

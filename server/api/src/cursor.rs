@@ -1,5 +1,6 @@
-//! Cursors: where a list goes on, bound to the list and its filters. They carry a position and no rights, so that a checksum is enough to
-//! tell ours from anything else.
+//! Pagination cursors, each bound to a list and its filters.
+//!
+//! A cursor holds a position and grants no permissions, so a checksum is enough to validate it.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use menagerie_core::error::{Error, Result};
@@ -7,16 +8,16 @@ use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 use sha2::{Digest, Sha256};
 
-/// Bytes of the checksum.
+/// The checksum's length in bytes.
 const SUM: usize = 8;
 
-/// A cursor to a position in a list with those filters.
+/// Encodes a position in a list with the given filters.
 pub(super) fn to<P: Serialize>(list: &str, filters: &impl Serialize, position: &P) -> String {
     let position = serde_json::to_vec(position).unwrap_or_default();
     URL_SAFE_NO_PAD.encode([&sum(list, filters, &position)[..], &position].concat())
 }
 
-/// The position that a cursor leads to; the beginning where there is none.
+/// Decodes a cursor to its position. Returns `None`, the start of the list, if there is no cursor.
 pub(super) fn read<P: DeserializeOwned>(list: &str, filters: &impl Serialize, cursor: Option<&str>) -> Result<Option<P>> {
     let Some(cursor) = cursor else { return Ok(None) };
     let bad = || Error::new(AppError::BadCursor, "could not read a cursor");
@@ -28,7 +29,7 @@ pub(super) fn read<P: DeserializeOwned>(list: &str, filters: &impl Serialize, cu
     serde_json::from_slice(position).map(Some).map_err(|_| bad())
 }
 
-/// Where a list goes on and how much of it is wanted belong to no filter: left out when filters are compared, and yet in the document.
+/// Excludes a pagination field from the filters' checksum. Used with `skip_serializing_if`, which keeps the field in the OpenAPI document.
 pub(super) const fn no_filter<T>(_: &T) -> bool {
     true
 }

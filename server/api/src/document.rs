@@ -1,4 +1,4 @@
-//! The document's head, what every operation has in common, and the viewer, which needs no internet.
+//! The OpenAPI document's metadata, the parts that all operations share, and a Swagger UI that works offline.
 
 mod promises;
 mod schemas;
@@ -28,12 +28,12 @@ use utoipa_swagger_ui::{Config, SwaggerUi};
 use self::promises::{Promise, belongs, header};
 use super::wire::Problem;
 
-/// Title and security; paths come from the handlers.
+/// Builds the document's title, security scheme and shared responses. The handlers add the paths.
 pub(super) fn head() -> OpenApi {
     let mut info = Info::new("Menagerie", env!("CARGO_PKG_VERSION"));
     info.description = Some(include_str!("document.md").to_owned());
     let mut document = OpenApi::new(info, openapi::Paths::new());
-    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some("An API token, made under Access.")).build();
+    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some("An API token, created under Access.")).build();
     let mut components = openapi::Components::new();
     components.add_security_scheme("token", SecurityScheme::Http(bearer));
     components.schemas.insert(Problem::name().into_owned(), Problem::schema());
@@ -43,7 +43,7 @@ pub(super) fn head() -> OpenApi {
     document
 }
 
-/// The document with what operations have in common: refusals, the headers of limits, the key for retries.
+/// Adds what operations share: error responses, rate limit headers and the idempotency key.
 pub(super) fn finished(mut document: OpenApi) -> OpenApi {
     document.servers = Some(routes::base()).filter(|base| !base.is_empty()).map(|base| vec![Server::new(base)]);
     schemas::tidy(&mut document);
@@ -60,8 +60,8 @@ pub(super) fn finished(mut document: OpenApi) -> OpenApi {
 fn complete(promises: &[Promise], method: &HttpMethod, path: &str, operation: &mut Operation) {
     for answer in operation.responses.responses.values_mut() {
         if let RefOr::T(answer) = answer {
-            answer.headers.insert("RateLimit-Limit".into(), header(Type::Integer, "Requests at once."));
-            answer.headers.insert("RateLimit-Remaining".into(), header(Type::Integer, "Those that are left now."));
+            answer.headers.insert("RateLimit-Limit".into(), header(Type::Integer, "The maximum burst of requests."));
+            answer.headers.insert("RateLimit-Remaining".into(), header(Type::Integer, "The number of requests remaining."));
         }
     }
     let parameters = operation.parameters.get_or_insert_default();
@@ -81,12 +81,12 @@ fn idempotency_key() -> Parameter {
         .name("Idempotency-Key")
         .parameter_in(ParameterIn::Header)
         .required(Required::False)
-        .description(Some("The same request with the same key is carried out once in 24 hours."))
+        .description(Some("A request that is repeated with the same key within 24 hours runs only once."))
         .schema(Some(schema.build()))
         .build()
 }
 
-/// The page to read it at `/api/docs`. Its scripts are files of its own; it styles elements by itself, which its policy allows to it alone.
+/// Serves Swagger UI at `/api/docs`. It needs no inline scripts, but sets inline styles, which only this page's CSP allows.
 pub(super) fn viewer() -> Router {
     let policy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; \
                   base-uri 'none'; frame-ancestors 'none'";
@@ -98,7 +98,7 @@ pub(super) fn viewer() -> Router {
         .layer(SetResponseHeaderLayer::overriding(CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy)))
 }
 
-/// Every kind that a problem can have, for the schema.
+/// Returns every problem kind, for the schema.
 pub(super) fn kinds() -> Vec<&'static str> {
     AppError::KINDS.to_vec()
 }

@@ -1,4 +1,4 @@
-//! A file that is saved, and not shown.
+//! File download responses.
 
 use axum::{
     body::Body,
@@ -7,9 +7,9 @@ use axum::{
 };
 use menagerie_service::backup::Download;
 
-/// Where the content fails the connection breaks, so that nobody takes a part for the whole.
+/// Streams a file as an attachment. An error aborts the connection, so that the client can't mistake a truncated file for a complete one.
 pub fn attachment(file: Download) -> Response {
-    // Generators of clients drop answers of types such as `application/gzip`.
+    // Client generators ignore responses with types such as `application/gzip`.
     let kind = "application/octet-stream";
     let headers =
         [(header::CONTENT_TYPE, kind.to_owned()), (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{}\"", file.name))];

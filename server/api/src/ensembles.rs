@@ -1,4 +1,4 @@
-//! Ensembles: list, one, members, events. From memory alone, but for an ensemble's operations.
+//! Endpoints for ensembles, their members and their events. Everything but an ensemble's operations is served from memory.
 
 use std::sync::Arc;
 
@@ -30,15 +30,15 @@ use crate::problem::Refusal;
 
 const LIST: &str = "ensembles";
 
-/// Pieces of the list that were just made.
+/// A cache of recently serialised pages of the ensemble list.
 pub(super) type RecentPieces = Arc<Recent<Filters, Bytes>>;
 
-/// Filters of the list.
+/// Filters for the ensemble list.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields, default)]
 #[into_params(parameter_in = Query)]
 pub struct Filters {
-    /// Words, each part of a name, namespace, pod or node.
+    /// Search terms. Each must match part of a name, namespace, pod or node.
     #[param(nullable = false)]
     q: Option<String>,
     /// `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.
@@ -51,17 +51,17 @@ pub struct Filters {
     /// `stateful_set`, `pravega`, `open_saola`, `stackable` or `foreign`.
     #[param(nullable = false)]
     driver: Option<String>,
-    /// ZooKeeper's version.
+    /// The ZooKeeper version.
     #[param(nullable = false)]
     version: Option<String>,
-    /// A number of voters.
+    /// The number of voters.
     #[param(nullable = false)]
     size: Option<u16>,
-    /// How many, 1 to 500; 100 where it is absent.
+    /// The page size, 1 to 500. Defaults to 100.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false, minimum = 1, maximum = 500)]
     limit: Option<u16>,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
@@ -85,28 +85,28 @@ impl Filters {
     }
 }
 
-/// A word that means nothing is refused: a filter that was mistyped must not show everything.
+/// Rejects an unknown parameter value, so that a mistyped filter doesn't match everything.
 pub(super) fn known(name: &str, value: &Option<String>, is_word: impl Fn(&str) -> bool) -> Result<()> {
     match value {
         Some(word) if !is_word(word) => {
-            let why = format!("`{}` is none of its words.", word.chars().take(100).collect::<String>());
+            let why = format!("`{}` is not an allowed value.", word.chars().take(100).collect::<String>());
             Err(Error::new(AppError::BadParameter { name: name.into(), why }, format!("could not read parameter `{name}`")))
         }
         _ => Ok(()),
     }
 }
 
-/// The size of a piece, from 1 to `most`.
+/// Returns the page size. Fails unless it is between 1 and `max`.
 pub(super) fn limit(asked: Option<u16>, usual: u16, most: u16) -> Result<usize> {
     let limit = asked.unwrap_or(usual);
     if (1..=most).contains(&limit) {
         return Ok(usize::from(limit));
     }
-    let why = format!("It is from 1 to {most}.");
+    let why = format!("It must be between 1 and {most}.");
     Err(Error::new(AppError::BadParameter { name: "limit".into(), why }, "could not read parameter `limit`"))
 }
 
-/// Ensembles that may be seen, by cluster, namespace and name.
+/// Lists the ensembles visible to the caller, sorted by cluster, namespace and name.
 #[utoipa::path(get, path = "/ensembles", tag = "ensembles", operation_id = "listEnsembles", params(Filters), responses((status = 200, body = Page<EnsembleRow>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
@@ -124,11 +124,11 @@ pub(super) async fn list(
     Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
 }
 
-/// The name in an address.
+/// The path parameters that identify an ensemble.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The Kubernetes cluster's name in this panel.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
     #[param(example = "orders")]
@@ -144,9 +144,9 @@ impl From<Address> for EnsembleName {
     }
 }
 
-/// One ensemble. `ETag` names the state of its object in Kubernetes.
+/// Returns an ensemble. The `ETag` identifies the version of its Kubernetes object.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}", tag = "ensembles", operation_id = "getEnsemble", params(Address),
-    responses((status = 200, body = Ensemble, headers(("ETag" = String, description = "For `If-Match` of an action.")))))]
+    responses((status = 200, body = Ensemble, headers(("ETag" = String, description = "Send it as `If-Match` with an action.")))))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -159,12 +159,12 @@ pub(super) async fn get(
     Ok(response)
 }
 
-/// The state of an ensemble's object.
+/// Builds the `ETag` from the UID and resource version of the ensemble's object.
 pub(super) fn tag(status: &menagerie_model::EnsembleStatus) -> String {
     format!("\"{}-{}\"", status.uid, status.resource_version)
 }
 
-/// Its members, by myid.
+/// Lists an ensemble's members, sorted by `myid`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/members", tag = "ensembles", operation_id = "listMembers", params(Address),
     responses((status = 200, body = Page<Member>)))]
 pub(super) async fn members(
@@ -175,7 +175,7 @@ pub(super) async fn members(
     Ok(whole(services.get_ensemble(&cx, &address.into()).await?.status.members))
 }
 
-/// Recent Kubernetes events of its objects, newest first.
+/// Lists recent Kubernetes events for an ensemble's objects, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/events", tag = "ensembles", operation_id = "listEvents", params(Address),
     responses((status = 200, body = Page<KubeEvent>)))]
 pub(super) async fn kube_events(
@@ -186,7 +186,7 @@ pub(super) async fn kube_events(
     Ok(whole(services.get_ensemble(&cx, &address.into()).await?.status.events))
 }
 
-/// A list that is never longer than one piece.
+/// Wraps a list that is never paginated.
 pub(super) fn whole<R, T: From<R>>(rows: Vec<R>) -> Json<Page<T>> {
     let total = rows.len();
     Json(Page::of(rows, total, |_| String::new()).total(total as u64))

@@ -1,5 +1,7 @@
-//! Server-sent events for programs: ensembles as they change, an operation as it goes on. Each event is a whole object. Only the last event of
-//! a bundle carries an id, so that whoever was cut off in the middle of one gets all of it again.
+//! Server-sent events for API clients: ensemble changes and operation progress.
+//!
+//! Each event holds a complete object. Only the last event of a batch has an ID, so a client that is disconnected mid-batch receives the
+//! whole batch again.
 
 use std::{convert::Infallible, sync::Arc, time::Duration};
 
@@ -27,16 +29,17 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Changes are gathered for this long, so that a restart of a cluster is not a thousand events.
+/// How long changes are batched, so that a cluster restart doesn't send a thousand events.
 const PACE: Duration = Duration::from_millis(250);
-/// Evidence of a step may be written by another replica.
+/// How often an operation is polled, because another replica may write a step's evidence.
 const LOOK: Duration = Duration::from_millis(700);
 
-/// Ensembles as they change: `ensemble` with a whole row, `gone` with a name. All of them on connect; with `Last-Event-ID` only what changed
-/// since. Where that cannot be told (another panel answers, ensembles came, went or are seen no more), `reset` comes first: forget what you
-/// know, all rows follow.
+/// Streams ensemble changes: an `ensemble` event holds a complete row, a `gone` event a name.
+///
+/// All rows are sent on connect, or with `Last-Event-ID` only those that have changed since. If the stream cannot be resumed (another
+/// replica responds, or the set of visible ensembles has changed), it starts with `reset`: discard your state, and all rows follow.
 #[utoipa::path(get, path = "/events/ensembles", tag = "ensembles", operation_id = "watchEnsembles",
-    params(("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Only what changed since.")),
+    params(("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
     responses((status = 200, content_type = "text/event-stream", body = StreamEvent)))]
 pub(super) async fn fleet(
     State(services): State<Arc<Services>>,
@@ -87,17 +90,18 @@ pub(super) async fn fleet(
     Ok(answer(stream))
 }
 
-/// When the actor's token ends, and its streams with it; web sessions are asked about at every change.
+/// Returns when the caller's token expires, which ends its streams. Web sessions are checked on every change instead.
 fn end(services: &Services, cx: &OpContext) -> Instant {
     let left_ms = cx.access.ends_at().map(|end| end.ms() - services.clock.now().ms());
     Instant::now() + left_ms.map_or(Duration::from_secs(86_400 * 365), |ms| Duration::from_millis(ms.max(0) as u64))
 }
 
-/// An operation as it goes on: `operation` with all of it whenever it differs; the stream ends with the operation. With `Last-Event-ID` it
-/// begins with the next difference; 204 says that there is none to come.
+/// Streams an operation's progress: an `operation` event with the complete operation on every change.
+///
+/// The stream ends with the operation. With `Last-Event-ID` it starts at the next change, and 204 means that there will be none.
 #[utoipa::path(get, path = "/operations/{id}/events", tag = "operations", operation_id = "watchOperation",
-    params(Address, ("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Only what differs from that.")),
-    responses((status = 200, content_type = "text/event-stream", body = StreamEvent), (status = 204, description = "It has ended, and its end was told.")))]
+    params(Address, ("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
+    responses((status = 200, content_type = "text/event-stream", body = StreamEvent), (status = 204, description = "The operation's final event was already sent.")))]
 pub(super) async fn operation(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -148,19 +152,19 @@ fn last_event_id(headers: &HeaderMap) -> Option<&str> {
     headers.get("last-event-id")?.to_str().ok().filter(|id| !id.is_empty())
 }
 
-/// An operation as text, and what tells it from any other state of it, whichever panel answers.
+/// Returns the event ID and JSON for an operation. The ID is a hash of the JSON, so all replicas agree on it.
 fn whole(page: &OperationPage) -> (String, String) {
     let text = json!(Operation::from(page.clone())).to_string();
     (short(&text), text)
 }
 
-/// The panel, its board's revision, and which ensembles were seen, each with what holds it.
+/// Builds an event ID from this replica's start time, the status revision and a hash of the visible ensembles with their open operations.
 fn id(epoch: i64, revision: u64, visible: &Visible) -> String {
     let seen: String = visible.iter().map(|(name, held)| format!("{name} {}\n", held.as_ref().map_or("", |id| &id.0))).collect();
     format!("{epoch}-{revision}-{}", short(&seen))
 }
 
-/// The revision after which changes are wanted, where the id is this panel's and the same ensembles are seen now.
+/// Returns the revision to resume after, if this replica issued the ID and the same ensembles are still visible.
 fn since(told: &str, epoch: i64, visible: &Visible) -> Option<u64> {
     let revision = told.split('-').nth(1)?.parse().ok()?;
     (id(epoch, revision, visible) == told).then_some(revision)

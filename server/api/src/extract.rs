@@ -1,4 +1,4 @@
-//! Extractors whose refusals are problems: a parameter or field that means nothing is named, and nothing is guessed.
+//! Extractors that reject invalid input with a problem response that names the parameter or field.
 
 use axum::{
     Json,
@@ -16,7 +16,7 @@ use serde::de::DeserializeOwned;
 
 use crate::problem::problem;
 
-/// Parameters of the query. Unknown ones are refused by their type.
+/// Query parameters. `T` is responsible for rejecting unknown ones.
 pub(super) struct Asked<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for Asked<T> {
@@ -31,7 +31,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for Asked<T> {
     }
 }
 
-/// Parts of the path.
+/// Path parameters.
 pub(super) struct Named<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for Named<T> {
@@ -46,7 +46,7 @@ impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for Named<T
     }
 }
 
-/// The body. Unknown fields are refused by their type.
+/// A JSON body. `T` is responsible for rejecting unknown fields.
 pub(super) struct Body<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
@@ -60,7 +60,6 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
     }
 }
 
-/// A body that may be absent.
 impl<S: Send + Sync, T: DeserializeOwned> OptionalFromRequest<S> for Body<T> {
     type Rejection = Response;
 
@@ -72,11 +71,11 @@ impl<S: Send + Sync, T: DeserializeOwned> OptionalFromRequest<S> for Body<T> {
     }
 }
 
-/// The bytes of a body that says it is bytes, no more than so many.
+/// Reads an `application/octet-stream` body of at most `max_bytes`.
 pub(super) async fn bytes(request: Request, most: usize) -> Result<Vec<u8>, Error> {
     let is_bytes = request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes() == b"application/octet-stream");
     if !is_bytes {
-        return Err(Error::new(AppError::NoArchive, "could not read an archive: its content type is another"));
+        return Err(Error::new(AppError::NoArchive, "could not read an archive: wrong content type"));
     }
     let read = to_bytes(request.into_body(), most).await;
     read.map(Vec::from).map_err(|error| Error::new(AppError::TooLarge, "could not read an archive").because(error))
@@ -91,7 +90,7 @@ fn refused(error: &JsonRejection) -> Response {
 }
 
 fn bad(name: &str, why: &str) -> Response {
-    // The library names the field after a colon: `…: to: invalid type`.
+    // axum names the field after the first colon: `…: to: invalid type`.
     let told = why.split_once(": ").map_or(why, |(_, told)| told);
     problem(&AppError::BadParameter { name: name.into(), why: told.chars().take(300).collect() })
 }

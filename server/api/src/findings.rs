@@ -1,4 +1,4 @@
-//! What is wrong over the fleet, and accepting what has to stay so.
+//! Endpoints to list, accept and reopen the fleet's findings.
 
 use std::sync::Arc;
 
@@ -16,20 +16,20 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// An ensemble, and a kind of finding.
+/// The path parameters that identify an ensemble's finding.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The cluster's name in the panel's configuration.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     #[param(example = "orders")]
     namespace: String,
-    /// Its name.
+    /// The ensemble's name.
     #[param(example = "zk-orders")]
     name: String,
-    /// `kind`, as `listFindings` tells it.
+    /// The finding's `kind` from `listFindings`.
     #[param(example = "single_member")]
     kind: String,
 }
@@ -40,37 +40,37 @@ impl Address {
     }
 }
 
-/// Why, and for how long.
+/// A request to accept a finding.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1071: a test system", "days": 90}))]
 pub struct Accept {
-    /// Kept beside the finding and in the audit; at most 500 characters.
+    /// The reason, stored with the finding and in the audit log; at most 500 characters.
     #[serde(default)]
     #[schema(example = "CHG-1071: a test system", nullable = false)]
     reason: String,
-    /// 1 to 365; then it counts again.
+    /// The number of days until the finding is reported again, 1 to 365.
     #[serde(default)]
     #[schema(example = 90, nullable = false)]
     days: u16,
 }
 
-/// Nothing.
+/// A request to reopen a finding. It has no fields.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({}))]
 pub struct Reopen {}
 
-/// Findings of all ensembles by their kind, the worst first, without those that were accepted.
+/// Lists the findings of all ensembles by kind, most severe first. Accepted findings are omitted.
 #[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
 pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<FindingKind>> {
     let page = services.list_findings(&cx);
     whole(page.groups.into_iter().filter_map(|group| FindingKind::of(group, page.now)).collect())
 }
 
-/// Accepts a finding of an ensemble: it is not listed until its end. Health and metrics stay as they are.
+/// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are unaffected.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept", tag = "ensembles", operation_id = "acceptFinding",
-    params(Address), request_body = Accept, responses((status = 204, description = "It is accepted.")))]
+    params(Address), request_body = Accept, responses((status = 204, description = "The finding was accepted.")))]
 pub(super) async fn accept(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -82,9 +82,9 @@ pub(super) async fn accept(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Lets an accepted finding count again.
+/// Reopens an accepted finding.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/reopen", tag = "ensembles", operation_id = "reopenFinding",
-    params(Address), request_body = Reopen, responses((status = 204, description = "It counts again.")))]
+    params(Address), request_body = Reopen, responses((status = 204, description = "The finding was reopened.")))]
 pub(super) async fn reopen(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! Rules by which groups of the company's sign-in become roles here.
+//! Endpoints for the rules that map OIDC groups to roles.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Rules for groups of the company's sign-in, by group, within the parts that one is an administrator of.
+/// Lists the OIDC group rules in the scopes that the caller administers, sorted by group.
 #[utoipa::path(get, path = "/group-rules", tag = "access", operation_id = "listGroupRules", responses((status = 200, body = Page<GroupRule>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
@@ -24,7 +24,7 @@ pub(super) async fn list(
     Ok(whole(services.list_group_rules(&cx).await?))
 }
 
-/// Adds a rule: members of a group get a role. It gives nothing before it is put into force.
+/// Adds a rule that grants a role to a group's members. It has no effect until it is enforced.
 #[utoipa::path(post, path = "/group-rules", tag = "access", operation_id = "addGroupRule", request_body = NewGroupRule, responses((status = 201, body = Created)))]
 pub(super) async fn add(
     State(services): State<Arc<Services>>,
@@ -35,16 +35,16 @@ pub(super) async fn add(
     Ok((StatusCode::CREATED, Json(Created { id: services.add_group_rule(&cx, &form).await?.0 })))
 }
 
-/// Puts a rule into force: it counts at once, for everybody in that group.
+/// Enforces a rule. It applies immediately to all members of the group.
 #[utoipa::path(post, path = "/group-rules/{id}/enforce", tag = "access", operation_id = "enforceGroupRule", params(Address),
-    responses((status = 204, description = "It is in force.")))]
+    responses((status = 204, description = "The rule is enforced.")))]
 pub(super) async fn enforce(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Named<Address>) -> Result<StatusCode, Refusal> {
     set_in_force(services, cx, id, true).await
 }
 
-/// Puts a rule back on trial: it gives nothing, and the page shows what it would give.
+/// Suspends a rule. It grants nothing, but the web UI previews what it would grant.
 #[utoipa::path(post, path = "/group-rules/{id}/suspend", tag = "access", operation_id = "suspendGroupRule", params(Address),
-    responses((status = 204, description = "It is on trial.")))]
+    responses((status = 204, description = "The rule is suspended.")))]
 pub(super) async fn suspend(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Named<Address>) -> Result<StatusCode, Refusal> {
     set_in_force(services, cx, id, false).await
 }
@@ -59,9 +59,9 @@ async fn set_in_force(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Takes a rule away.
+/// Removes a rule.
 #[utoipa::path(delete, path = "/group-rules/{id}", tag = "access", operation_id = "removeGroupRule", params(Address),
-    responses((status = 204, description = "It is taken away.")))]
+    responses((status = 204, description = "The rule was removed.")))]
 pub(super) async fn remove(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,5 +1,6 @@
-//! A POST with an `Idempotency-Key` is carried out once in 24 hours: the same request again gets the answer of the first, a different one with
-//! the same key is refused, and two at once are one.
+//! Runs a POST with an `Idempotency-Key` only once in 24 hours.
+//!
+//! A repeated request gets the first response, a different request with the same key is rejected, and concurrent duplicates run once.
 
 use std::sync::Arc;
 
@@ -23,23 +24,22 @@ use super::operations::accepted;
 use crate::{body_limit::body_limit, problem};
 
 const KEY: HeaderName = HeaderName::from_static("idempotency-key");
-/// Says that an answer was kept.
+/// The header that marks a replayed response.
 const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
-/// Longest key.
 const LONGEST: usize = 200;
 
-/// Carries a request with a key out once.
+/// Deduplicates POST requests that have an idempotency key.
 pub(super) async fn once(State(services): State<Arc<Services>>, request: Request, next: Next) -> Response {
     let key = request.headers().get(KEY).filter(|_| request.method() == Method::POST).cloned();
     let (Some(key), Some(cx)) = (key, request.extensions().get::<OpContext>().cloned()) else { return next.run(request).await };
     let Some(key) = key.to_str().ok().filter(|key| (1..=LONGEST).contains(&key.len())).map(str::to_owned) else {
-        let why = format!("It has 1 to {LONGEST} plain characters.");
+        let why = format!("It must have 1 to {LONGEST} printable ASCII characters.");
         return problem::problem(&AppError::BadParameter { name: KEY.to_string(), why });
     };
     let request_id = cx.request_id.clone();
-    // A task of its own: whoever hangs up and asks again must find the answer of the first time, not a request cut in half.
+    // Spawn a task so that a disconnect can't cancel the request halfway: a retry must find the first response.
     let kept = tokio::spawn(async move { keep(&services, &cx, &key, request, next).await }).await;
-    match kept.unwrap_or_else(|error| Err(Error::internal("could not finish a request with a key").because(error))) {
+    match kept.unwrap_or_else(|error| Err(Error::internal("could not finish an idempotent request").because(error))) {
         Ok(response) => response,
         Err(error) => problem::problem(&problem::log(error, &request_id)),
     }
@@ -62,7 +62,7 @@ async fn keep(services: &Services, cx: &OpContext, key: &str, request: Request, 
     finish(services, cx, key, response).await
 }
 
-/// Keeps the answer, unless trying again may end better: whoever was told to wait until another operation ends does well to ask the same again.
+/// Stores the response for replay. Releases the key instead if a retry may succeed, for example once a conflicting operation has ended.
 async fn finish(services: &Services, cx: &OpContext, key: &str, response: Response) -> Result<Response, Error> {
     let status = response.status();
     if status.is_server_error() || matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::CONFLICT) {
@@ -70,7 +70,7 @@ async fn finish(services: &Services, cx: &OpContext, key: &str, response: Respon
         return Ok(response);
     }
     let (parts, body) = response.into_parts();
-    let body = to_bytes(body, usize::MAX).await.map_err(|error| Error::internal("could not read an answer").because(error))?;
+    let body = to_bytes(body, usize::MAX).await.map_err(|error| Error::internal("could not read a response").because(error))?;
     let text = |name| parts.headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).map(str::to_owned);
     let kept = KeptAnswer {
         status: status.as_u16(),
@@ -82,7 +82,7 @@ async fn finish(services: &Services, cx: &OpContext, key: &str, response: Respon
     Ok(Response::from_parts(parts, Body::from(body)))
 }
 
-/// A secret is told once and kept nowhere: what is repeated says null in its place.
+/// Replaces the `secret` field with null, because secrets are returned once and never stored.
 fn without_secret(body: &[u8]) -> String {
     match serde_json::from_slice::<Value>(body) {
         Ok(Value::Object(mut fields)) if fields.contains_key("secret") => {

@@ -1,4 +1,4 @@
-//! Lets a large JSON body through only if it has few values: one large znode, but not a million empty ones.
+//! Accepts a large JSON body only if it has few values: one large znode, but not a million empty ones.
 
 use axum::{
     body::{Body, to_bytes},

@@ -1,4 +1,4 @@
-//! The logs of an ensemble's members.
+//! Endpoints for the logs of an ensemble's members.
 
 use std::sync::Arc;
 
@@ -16,23 +16,23 @@ use super::{
 };
 use crate::{download::attachment, problem::Refusal};
 
-/// Which entries.
+/// Filters for log entries.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Which {
-    /// The pod of one member.
+    /// Only entries from this pod.
     pod: String,
-    /// The least level: `debug`, `info`, `warn` or `error`.
+    /// The minimum level: `debug`, `info`, `warn` or `error`.
     level: String,
     /// Text that entries contain, ignoring case.
     text: String,
     /// Include the lines that health checks cause.
     probes: bool,
-    /// From this time on.
+    /// Only entries at or after this time.
     #[param(example = "2026-12-25T03:00:00Z")]
     since: String,
-    /// Before this time.
+    /// Only entries before this time.
     #[param(example = "2026-12-25T03:10:00Z")]
     before: String,
 }
@@ -43,7 +43,9 @@ impl From<Which> for LogQuery {
     }
 }
 
-/// The newest 200 log entries that match, merged by time, with secrets masked. Containers before the last restart are included.
+/// Returns the newest 200 matching log entries, merged by time, with secrets masked.
+///
+/// Includes each container's log from before its last restart.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs", tag = "ensembles", operation_id = "getLogs", params(Address, Which),
     responses((status = 200, body = Logs)))]
 pub(super) async fn get(
@@ -55,7 +57,7 @@ pub(super) async fn get(
     Ok(Json(services.read_logs(&cx, &address.into(), &which.into()).await?.into()))
 }
 
-/// All log entries that match as a text file, oldest first, from the last 100,000 lines of each container.
+/// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of each container.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs/export", tag = "ensembles", operation_id = "exportLogs", params(Address, Which),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn export(

@@ -1,4 +1,4 @@
-//! An object of an ensemble, whole.
+//! The endpoint for the manifests of an ensemble's Kubernetes objects.
 
 use std::sync::Arc;
 
@@ -16,12 +16,12 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Which object; the one that a person declares where none is named.
+/// The object to read. Defaults to the top-level object that the user declares.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Which {
-    /// As the ensemble's `chain` has it, or `Pod`.
+    /// A kind from the ensemble's `chain`, or `Pod`.
     #[serde(default)]
     #[param(nullable = false)]
     kind: String,
@@ -31,7 +31,7 @@ pub struct Which {
     object: String,
 }
 
-/// One object of the ensemble as Kubernetes has it now. Passwords and values of environment variables read `(set)`.
+/// Returns the live manifest of one of an ensemble's objects. Passwords and environment variable values are replaced with `(set)`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/manifest", tag = "ensembles", operation_id = "getManifest",
     params(Address, Which), responses((status = 200, body = Manifest)))]
 pub(super) async fn get(

@@ -1,4 +1,4 @@
-//! How a change is asked for: only planned, or carried out; whatever there is, or only what was seen.
+//! The options that change requests share: `dryRun` and `If-Match`.
 
 use axum::http::{HeaderMap, header};
 use menagerie_core::{
@@ -12,18 +12,18 @@ use utoipa::IntoParams;
 
 use super::ensembles::tag;
 
-/// Whether to say only what would be done.
+/// The dry run option.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[into_params(parameter_in = Query)]
 pub struct Mode {
-    /// Answers the plan and changes nothing.
+    /// Return the plan without changing anything.
     #[serde(default)]
     #[param(nullable = false)]
     pub(super) dry_run: bool,
 }
 
-/// Refuses where the ensemble is not the version that `If-Match` names.
+/// Fails if the request has an `If-Match` header that doesn't match the ensemble's `ETag`.
 pub(super) async fn unchanged(services: &Services, cx: &OpContext, name: &EnsembleName, headers: &HeaderMap) -> Result<()> {
     let Some(wanted) = headers.get(header::IF_MATCH) else { return Ok(()) };
     let status = services.get_ensemble(cx, name).await?.status;

@@ -1,4 +1,4 @@
-//! What is there of ZooKeeper beside the ensembles that are listed.
+//! Endpoints for ZooKeeper objects that belong to no listed ensemble.
 
 use std::sync::Arc;
 
@@ -17,17 +17,17 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// An object, and what is done about it.
+/// The path parameters that identify an object and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The cluster's name in the panel's configuration.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
-    /// Its namespace.
+    /// The object's namespace.
     #[param(example = "orders")]
     namespace: String,
-    /// The name of the ensemble that left volumes, or of the StatefulSet.
+    /// The name of the StatefulSet, or of the deleted ensemble that left the volumes.
     #[param(example = "zk-old")]
     name: String,
     /// `remove`, `show` or `hide`.
@@ -35,28 +35,30 @@ pub struct Address {
     deed: String,
 }
 
-/// Why.
+/// A request to change an object.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1060: the shop has moved"}))]
 pub struct Because {
-    /// Kept in the audit; at most 500 characters. A plan needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1060: the shop has moved", nullable = false)]
     reason: String,
 }
 
-/// Volumes that deleted ensembles left, and StatefulSets that may run ZooKeeper and are not listed.
+/// Lists volumes left by deleted ensembles, and unlisted StatefulSets that might run ZooKeeper.
 #[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
 pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<OpContext>) -> Json<Page<OtherObject>> {
     let page = services.list_objects(&cx).await;
     whole(page.kept.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
 }
 
-/// Changes one. `remove` deletes the volumes that an ensemble left, with their data; `show` lists a StatefulSet as an ensemble, `hide` takes one off the
-/// list: both by its label `menagerie.dev/zookeeper`.
+/// Removes, shows or hides an object.
+///
+/// `remove` deletes the volumes left by an ensemble, including their data. `show` lists a StatefulSet as an ensemble and `hide` unlists it,
+/// both through its `menagerie.dev/zookeeper` label.
 #[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(Address, Mode),
-    request_body = Because, responses((status = 200, body = ObjectChange, description = "Done; with `dryRun=true`, what would be done.")))]
+    request_body = Because, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -64,7 +66,7 @@ pub(super) async fn change(
     Asked(mode): Asked<Mode>,
     Body(because): Body<Because>,
 ) -> Result<Json<ObjectChange>, Refusal> {
-    let none = || Error::new(AppError::NoPage, format!("could not find what `{}` does to an object", address.deed));
+    let none = || Error::new(AppError::NoPage, format!("unknown object action `{}`", address.deed));
     let deed = ObjectDeed::from_key(&address.deed).ok_or_else(none)?;
     let name = EnsembleName::new(address.cluster, address.namespace, address.name);
     let plan = services.plan_object(&cx, &name, deed)?;

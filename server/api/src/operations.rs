@@ -1,4 +1,4 @@
-//! Operations: list, one, and what can be asked of one that runs.
+//! Endpoints to list, read, pause, resume and abort operations.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ use crate::problem::Refusal;
 
 const LIST: &str = "operations";
 
-/// Filters of the list.
+/// Filters for the operation list.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
@@ -38,17 +38,17 @@ pub struct Filters {
     /// `cluster/namespace/name`, or a part of it.
     #[param(nullable = false)]
     ensemble: Option<String>,
-    /// How many, 1 to 200; 50 where it is absent.
+    /// The page size, 1 to 200. Defaults to 50.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false, minimum = 1, maximum = 200)]
     limit: Option<u16>,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// Operations, newest first.
+/// Lists operations, newest first.
 #[utoipa::path(get, path = "/operations", tag = "operations", operation_id = "listOperations", params(Filters),
     responses((status = 200, body = Page<OperationRow>)))]
 pub(super) async fn list(
@@ -65,16 +65,16 @@ pub(super) async fn list(
     Ok(Json(Page::of(rows, limit, |row| cursor::to(LIST, &filters, &row.id))))
 }
 
-/// The id in an address.
+/// The path parameter that identifies an operation.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The operation's id.
+    /// The operation's ID.
     #[param(example = "0199c0de-0000-7000-8000-000000000001")]
     pub(super) id: String,
 }
 
-/// One operation: what it waits for, or where it stopped, and every step with its evidence.
+/// Returns an operation: what it is waiting for or where it stopped, and every step with its evidence.
 #[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(Address),
     responses((status = 200, body = Operation)))]
 pub(super) async fn get(
@@ -85,23 +85,23 @@ pub(super) async fn get(
     Ok(Json(services.get_operation(&cx, &OperationId(address.id)).await?.into()))
 }
 
-/// Asks it to pause after its step.
+/// Pauses an operation after its current step.
 #[utoipa::path(post, path = "/operations/{id}/pause", tag = "operations", operation_id = "pauseOperation", params(Address),
-    responses((status = 202, body = Operation, description = "Recorded; it is done between two steps.")))]
+    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
 pub(super) async fn pause(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
     wish(services, cx, address, OperationWish::Pause).await
 }
 
-/// Asks a paused one to go on.
+/// Resumes a paused operation.
 #[utoipa::path(post, path = "/operations/{id}/continue", tag = "operations", operation_id = "continueOperation", params(Address),
-    responses((status = 202, body = Operation, description = "Recorded; it is done between two steps.")))]
+    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
 pub(super) async fn go_on(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
     wish(services, cx, address, OperationWish::Continue).await
 }
 
-/// Asks it to end after its step.
+/// Aborts an operation after its current step.
 #[utoipa::path(post, path = "/operations/{id}/abort", tag = "operations", operation_id = "abortOperation", params(Address),
-    responses((status = 202, body = Operation, description = "Recorded; it is done between two steps.")))]
+    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
 pub(super) async fn abort(services: State<Arc<Services>>, cx: Extension<OpContext>, address: Named<Address>) -> Result<Response, Refusal> {
     wish(services, cx, address, OperationWish::Abort).await
 }
@@ -117,7 +117,7 @@ async fn wish(
     accepted(&services, &cx, &id).await
 }
 
-/// The operation as it stands, and its address.
+/// Builds a 202 response with the operation's current state, and its URL in `Location`.
 pub(super) async fn accepted(services: &Services, cx: &OpContext, id: &OperationId) -> Result<Response, Refusal> {
     let operation = Operation::from(services.get_operation(cx, id).await?);
     let location = format!("{}{}/operations/{id}", menagerie_routes::base(), super::ROOT);

@@ -1,4 +1,4 @@
-//! MiddlewareOperators of OpenSaola: making one, and changing those that are there.
+//! Endpoints to create and change OpenSaola's MiddlewareOperators.
 
 use std::sync::Arc;
 
@@ -25,17 +25,17 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// An operator.
+/// The path parameters that identify an operator and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The cluster's name in the panel's configuration.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
-    /// Its namespace.
+    /// The operator's namespace.
     #[param(example = "middleware-operator")]
     namespace: String,
-    /// Its name.
+    /// The operator's name.
     #[param(example = "zk-operator")]
     name: String,
     /// `upgrade`, `restore` or `remove`.
@@ -43,13 +43,15 @@ pub struct Address {
     deed: String,
 }
 
-/// Makes a MiddlewareOperator of the enabled package. OpenSaola writes the package's definition of `ZookeeperCluster` over the cluster's and binds
-/// cluster-wide rights under the operator's name: refused where others live on the definition, or another operator has the name.
+/// Creates a MiddlewareOperator from the enabled package.
+///
+/// OpenSaola overwrites the cluster's `ZookeeperCluster` CRD with the package's, and binds cluster-wide permissions under the operator's
+/// name. The request is therefore rejected if other resources depend on the CRD, or if another operator has the same name.
 #[utoipa::path(post, path = "/clusters/{cluster}/operators", tag = "clusters", operation_id = "createOperator", params(Where, Mode),
     request_body = NewOperator,
-    responses((status = 200, body = OperatorChange, description = "With `dryRun=true`: what would be done."),
-        (status = 201, body = OperatorChange, description = "Its pods are ready."),
-        (status = 202, body = OperatorChange, description = "It is made, and its pods were not ready within 30 s.")))]
+    responses((status = 200, body = OperatorChange, description = "The plan, with `dryRun=true`."),
+        (status = 201, body = OperatorChange, description = "The operator's pods are ready."),
+        (status = 202, body = OperatorChange, description = "The operator was created, but its pods were not ready within 30 s.")))]
 pub(super) async fn create(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -67,12 +69,15 @@ pub(super) async fn create(
     Ok((status(settled, StatusCode::CREATED), Json(answer)).into_response())
 }
 
-/// Changes a MiddlewareOperator that is there. `upgrade` gives it the enabled package, and its own fields back, which OpenSaola takes away on the way;
-/// `restore` ends an upgrade that did not come to its end; `remove` deletes it, unless ensembles live by it and no other operator acts for them.
+/// Upgrades, restores or removes a MiddlewareOperator.
+///
+/// - `upgrade` moves it to the enabled package and reapplies its overrides, which OpenSaola drops during an upgrade.
+/// - `restore` finishes an interrupted upgrade.
+/// - `remove` deletes it, unless it manages ensembles that no other operator covers.
 #[utoipa::path(post, path = "/clusters/{cluster}/operators/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeOperator",
     params(Address, Mode), request_body = ConfirmPackage,
-    responses((status = 200, body = OperatorChange, description = "Done; with `dryRun=true`, what would be done."),
-        (status = 202, body = OperatorChange, description = "It is written, and OpenSaola has not answered yet.")))]
+    responses((status = 200, body = OperatorChange, description = "The result, or the plan with `dryRun=true`."),
+        (status = 202, body = OperatorChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -81,7 +86,7 @@ pub(super) async fn change(
     Body(confirm): Body<ConfirmPackage>,
 ) -> Result<Response, Refusal> {
     let Address { cluster, namespace, name, deed } = &address;
-    let none = || Error::new(AppError::NoPage, format!("could not find what `{deed}` does to an operator"));
+    let none = || Error::new(AppError::NoPage, format!("unknown operator action `{deed}`"));
     let deed = OperatorDeed::from_key(deed).ok_or_else(none)?;
     let asked = AskedOperator { cluster, namespace, name, deed };
     if mode.dry_run {

@@ -1,4 +1,4 @@
-//! Another package for an ensemble that OpenSaola runs.
+//! The endpoint that updates the package of an ensemble managed by OpenSaola.
 
 use std::sync::Arc;
 
@@ -19,29 +19,30 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Whether to take back, why, and the plan that was read.
+/// A request to update an ensemble's package.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"}))]
 pub struct ChangePackage {
-    /// Takes back a version that was asked for and is not taken in.
+    /// Withdraw a requested version that OpenSaola has not applied.
     #[serde(default)]
     #[schema(nullable = false)]
     take_back: bool,
-    /// Kept in the audit; at most 500 characters. A plan needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1052: the newest package", nullable = false)]
     reason: String,
-    /// A plan's `plan`: then just that plan is done, or nothing.
+    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
     plan: Option<String>,
 }
 
-/// Gives an ensemble that OpenSaola runs the package that is enabled, or takes back what OpenSaola cannot carry out. Where the objects change, the
-/// ZooKeeper operator restarts members in its own order.
+/// Updates an OpenSaola ensemble to the enabled package, or withdraws an update that OpenSaola cannot apply.
+///
+/// If the ensemble's objects change, the ZooKeeper operator restarts the members in its own order.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/package", tag = "ensembles", operation_id = "updatePackage",
     params(Address, Mode), request_body = ChangePackage,
-    responses((status = 200, body = PackageUpdate, description = "Done; with `dryRun=true`, what would be done."),
-        (status = 202, body = PackageUpdate, description = "It is written, and OpenSaola has not answered yet.")))]
+    responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
+        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn update(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -55,7 +56,7 @@ pub(super) async fn update(
         let planned = services.plan_package_update(&cx, &name, Some(takes_back))?;
         return Ok((StatusCode::OK, Json(PackageUpdate::of(planned, "planned"))));
     }
-    // Afterwards a plan would describe the next change. An error is left to the change itself, which records it.
+    // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
     let planned = services.plan_package_update(&cx, &name, Some(takes_back));
     let confirmed = ConfirmedUpdate { takes_back, reason: &change.reason, seen: change.plan.as_deref() };
     let (status, state) = match services.update_package(&cx, &name, confirmed).await? {

@@ -1,4 +1,4 @@
-//! Packages of OpenSaola: publishing one, and changing those that are there.
+//! Endpoints to publish and change OpenSaola packages.
 
 use std::sync::Arc;
 
@@ -24,23 +24,23 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// A Kubernetes cluster.
+/// The path parameter that identifies a Kubernetes cluster.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Where {
-    /// Its name in the panel's configuration.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     pub(super) cluster: String,
 }
 
-/// A package.
+/// The path parameters that identify a package and an action on it.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct Address {
-    /// The cluster's name in the panel's configuration.
+    /// The cluster's name in Menagerie's configuration.
     #[param(example = "alpha")]
     cluster: String,
-    /// The package's name, which is also its Secret's.
+    /// The name of the package and of its Secret.
     #[param(example = "zookeeper-1.3.1-1.0.0")]
     package: String,
     /// `enable`, `disable`, `remove` or `heal`.
@@ -48,49 +48,50 @@ pub struct Address {
     deed: String,
 }
 
-/// Whether to check only, and why.
+/// Options for publishing a package.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[into_params(parameter_in = Query)]
 pub struct Publishing {
-    /// Answers what the check found and publishes nothing.
+    /// Return the validation result without publishing.
     #[serde(default)]
     #[param(nullable = false)]
     dry_run: bool,
-    /// Kept in the audit; at most 500 characters. A check needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[param(nullable = false, example = "CHG-1050: the newest package")]
     reason: String,
-    /// The package that a check said would be replaced: then just that one is, or nothing is published.
+    /// The package to be replaced, as reported by a dry run. If set, the request fails unless it replaces exactly that package.
     #[param(nullable = false, example = "zookeeper-1.3.1-1.0.0")]
     replaces: Option<String>,
 }
 
-/// Why, and the plan that was read.
+/// The confirmation of a change to a package or an operator.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1051: replaced by a newer one", "plan": "84213"}))]
 pub struct ConfirmPackage {
-    /// Kept in the audit; at most 500 characters. A plan needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1051: replaced by a newer one", nullable = false)]
     pub(super) reason: String,
-    /// A plan's `plan`: then just that plan is done, or nothing.
+    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
     pub(super) plan: Option<String>,
 }
 
-/// The bytes of an archive: generated clients send a file.
+/// A binary archive. Generated clients send it as a file.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
-pub struct Archive(#[expect(dead_code, reason = "read as a stream, named for the document alone")] Vec<u8>);
+pub struct Archive(#[expect(dead_code, reason = "only for the OpenAPI document; the body is read as a stream")] Vec<u8>);
 
-/// Publishes a package: a tar, plain or packed with gzip or zstd, of at most 4 MiB. It is checked whole before OpenSaola hears of it, and answered
-/// once it is enabled, or after 30 s.
+/// Publishes a package: a tar archive of at most 4 MiB, optionally compressed with gzip or zstd.
+///
+/// The whole archive is validated before it is passed to OpenSaola. The request returns once the package is enabled, or after 30 s.
 #[utoipa::path(post, path = "/clusters/{cluster}/packages", tag = "clusters", operation_id = "publishPackage", params(Where, Publishing),
     request_body(content = inline(Archive), content_type = "application/octet-stream", description = "The archive."),
-    responses((status = 200, body = PackageCheck, description = "With `dryRun=true`: what the check found."),
-        (status = 201, body = PackageChange, description = "It is enabled."),
-        (status = 202, body = PackageChange, description = "It is written, and OpenSaola has not answered yet.")))]
+    responses((status = 200, body = PackageCheck, description = "The validation result, with `dryRun=true`."),
+        (status = 201, body = PackageChange, description = "The package is enabled."),
+        (status = 202, body = PackageChange, description = "The package was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn publish(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -109,13 +110,18 @@ pub(super) async fn publish(
     Ok((status(settled, StatusCode::CREATED), Json(answer)).into_response())
 }
 
-/// Changes a package that is there. `enable` asks OpenSaola to install it, which takes the enabled one away first; `disable` to take away what it
-/// brought; `remove` deletes it; `heal` deletes one that could not be installed and enables the one that served before. What anything still names
-/// is neither disabled nor removed.
+/// Enables, disables, removes or heals a package.
+///
+/// - `enable` has OpenSaola install it, which first uninstalls the currently enabled package.
+/// - `disable` has OpenSaola remove the objects that it installed.
+/// - `remove` deletes it.
+/// - `heal` deletes a package that failed to install and enables the previous one.
+///
+/// A package that is still referenced cannot be disabled or removed.
 #[utoipa::path(post, path = "/clusters/{cluster}/packages/{package}/{deed}", tag = "clusters", operation_id = "changePackage",
     params(Address, Mode), request_body = ConfirmPackage,
-    responses((status = 200, body = PackageChange, description = "Done; with `dryRun=true`, what would be done."),
-        (status = 202, body = PackageChange, description = "It is written, and OpenSaola has not answered yet.")))]
+    responses((status = 200, body = PackageChange, description = "The result, or the plan with `dryRun=true`."),
+        (status = 202, body = PackageChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -123,7 +129,7 @@ pub(super) async fn change(
     Asked(mode): Asked<Mode>,
     Body(confirm): Body<ConfirmPackage>,
 ) -> Result<Response, Refusal> {
-    let none = || Error::new(AppError::NoPage, format!("could not find what `{}` does to a package", address.deed));
+    let none = || Error::new(AppError::NoPage, format!("unknown package action `{}`", address.deed));
     let deed = PackageDeed::from_key(&address.deed).ok_or_else(none)?;
     let asked = package::Asked { cluster: &address.cluster, package: &address.package, deed };
     if mode.dry_run {

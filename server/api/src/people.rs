@@ -1,4 +1,4 @@
-//! People and programs: accounts and their roles.
+//! Endpoints for users, service accounts and their role bindings.
 
 use std::sync::Arc;
 
@@ -18,25 +18,24 @@ use super::{
 use crate::problem::Refusal;
 
 const LIST: &str = "people";
-/// Accounts in a piece.
 const PIECE: u32 = 50;
 
-/// Which accounts.
+/// Filters for the account list.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Which {
-    /// Part of a name.
+    /// Part of the account's name.
     #[serde(default)]
     #[param(nullable = false, example = "mei")]
     q: String,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// Accounts by name, 50 at a time, with the bindings within the parts that one is an administrator of.
+/// Lists accounts by name, 50 per page, with their bindings in the scopes that the caller administers.
 #[utoipa::path(get, path = "/people", tag = "access", operation_id = "listPeople", params(Which), responses((status = 200, body = Page<Account>)))]
 pub(super) async fn list(
     State(services): State<Arc<Services>>,
@@ -49,7 +48,7 @@ pub(super) async fn list(
     Ok(Json(Page { items: page.rows.into_iter().map(Account::from).collect(), next, total: Some(page.matched.into()) }))
 }
 
-/// One account.
+/// Returns an account.
 #[utoipa::path(get, path = "/people/{id}", tag = "access", operation_id = "getPerson", params(Address), responses((status = 200, body = Account)))]
 pub(super) async fn get(
     State(services): State<Arc<Services>>,
@@ -59,7 +58,7 @@ pub(super) async fn get(
     Ok(Json(services.get_person(&cx, &AccountId(address.id)).await?.into()))
 }
 
-/// Adds an account. A person's password is in this answer and nowhere else.
+/// Adds an account. A user's password is returned only in this response.
 #[utoipa::path(post, path = "/people", tag = "access", operation_id = "addPerson", request_body = NewAccount, responses((status = 201, body = Secret)))]
 pub(super) async fn add(
     State(services): State<Arc<Services>>,
@@ -71,16 +70,16 @@ pub(super) async fn add(
     Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: fresh.map(|fresh| fresh.secret) })))
 }
 
-/// Disables an account: it can do nothing, its web sessions end, and the audit goes on naming it.
+/// Disables an account and ends its web sessions. The account loses all access, but its name stays in the audit log.
 #[utoipa::path(post, path = "/people/{id}/disable", tag = "access", operation_id = "disablePerson", params(Address),
-    responses((status = 204, description = "It is disabled.")))]
+    responses((status = 204, description = "The account is disabled.")))]
 pub(super) async fn disable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Named<Address>) -> Result<StatusCode, Refusal> {
     set_disabled(services, cx, id, true).await
 }
 
 /// Enables a disabled account.
 #[utoipa::path(post, path = "/people/{id}/enable", tag = "access", operation_id = "enablePerson", params(Address),
-    responses((status = 204, description = "It is enabled.")))]
+    responses((status = 204, description = "The account is enabled.")))]
 pub(super) async fn enable(services: State<Arc<Services>>, cx: Extension<OpContext>, id: Named<Address>) -> Result<StatusCode, Refusal> {
     set_disabled(services, cx, id, false).await
 }
@@ -95,7 +94,7 @@ async fn set_disabled(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Gives somebody a new password, which is in this answer and nowhere else. Their web sessions end.
+/// Resets a user's password and ends their web sessions. The new password is returned only in this response.
 #[utoipa::path(post, path = "/people/{id}/password", tag = "access", operation_id = "resetPassword", params(Address), responses((status = 201, body = Secret)))]
 pub(super) async fn reset_password(
     State(services): State<Arc<Services>>,
@@ -119,9 +118,9 @@ pub(super) async fn bind(
     Ok((StatusCode::CREATED, Json(wire::Binding { id: Some(id.0), ..(&binding).into() })))
 }
 
-/// Takes a binding away.
+/// Removes a role binding.
 #[utoipa::path(delete, path = "/bindings/{id}", tag = "access", operation_id = "unbindRole", params(Address),
-    responses((status = 204, description = "It is taken away.")))]
+    responses((status = 204, description = "The binding was removed.")))]
 pub(super) async fn unbind(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! The pod template of an ensemble, and its change: the plan with `dryRun=true`, else the operation.
+//! Endpoints to read and change an ensemble's pod template.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -29,14 +29,16 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// New values, why, and the plan that was read.
+/// A request to change the pod template.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"fields": {"cpu": "500m", "heapMb": "512", "labels": "team=orders\ntier=1", "tolerations": "dedicated=zk:NoSchedule"},
     "reason": "CHG-1051: more heap", "plan": "3f1c9a"}))]
 pub struct ChangePodTemplate {
-    /// By their key. What is left out stays as it is. Of what consists of lines all of them are sent, and `null` takes them all away; they may also be
-    /// sent as a list, pairs as an object, and a number as one.
+    /// New values by field key. Omitted fields are unchanged.
+    ///
+    /// A multi-line field is replaced as a whole, and `null` clears it. Lines may also be sent as an array, key-value pairs as an object,
+    /// and numbers as JSON numbers.
     #[schema(value_type = BTreeMap<String, Option<String>>)]
     fields: BTreeMap<String, FieldValue>,
     #[serde(default)]
@@ -45,7 +47,7 @@ pub struct ChangePodTemplate {
     plan: Option<String>,
 }
 
-/// A value.
+/// The JSON types that a field accepts.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum FieldValue {
@@ -75,11 +77,11 @@ impl ChangePodTemplate {
 
 fn unknown(name: &str) -> Error {
     let name: String = name.chars().take(100).collect();
-    let what = format!("could not accept field `{name}` of a pod template: there is none of that name");
+    let what = format!("unknown pod template field `{name}`");
     Error::new(AppError::BadParameter { name, why: "there is no such field".into() }, what)
 }
 
-/// The pod template as it stands. Read from Kubernetes when it is asked for.
+/// Returns the current pod template, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "getPodTemplate",
     params(Address), responses((status = 200, body = PodTemplate)))]
 pub(super) async fn get(
@@ -90,10 +92,10 @@ pub(super) async fn get(
     Ok(Json(services.read_pod_template(&cx, &address.into()).await?.into()))
 }
 
-/// Changes the pod template, by which every pod is replaced: one by one and the leader last, or by the operator that runs the ensemble.
+/// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "changePodTemplate",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn change(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! An error as an answer to a program: `application/problem+json` with a kind that stays stable. The cause goes to the log, never out.
+//! Converts errors to `application/problem+json` responses with a stable `kind`. Causes are logged, never sent to the client.
 
 use std::{
     any::Any,
@@ -20,12 +20,12 @@ use tracing::{error, warn};
 
 use crate::Problem;
 
-/// How soon to ask again for a stream where too many are open.
+/// `Retry-After` when too many streams are open.
 const SEAT_S: u32 = 10;
-/// How soon to ask a panel again that has just started.
+/// `Retry-After` while the server is starting.
 const START_S: u32 = 2;
 
-/// The answer for a kind.
+/// Builds the problem response for an error kind.
 pub fn problem(kind: &AppError) -> Response {
     let status = StatusCode::from_u16(kind.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let body = serde_json::to_string(&Problem::of(kind)).unwrap_or_default();
@@ -49,7 +49,7 @@ pub fn problem(kind: &AppError) -> Response {
     response
 }
 
-/// Logs the chain of causes once, under the request's id, and keeps the kind.
+/// Logs the chain of causes once, with the request ID, and returns the error's kind.
 pub fn log(error: Error, request_id: &str) -> AppError {
     let chain = error.chain();
     match error.kind {
@@ -66,13 +66,13 @@ pub fn log(error: Error, request_id: &str) -> AppError {
     }
 }
 
-/// The answer after a panic, which is a bug of ours: the page's text says nothing about it, the log says all.
+/// Logs a handler's panic and returns an internal error that reveals nothing about it.
 pub fn panicked(cause: Box<dyn Any + Send + 'static>) -> Response {
     error!(panic = said(&*cause), "a handler panicked");
     problem(&AppError::Internal { request_id: String::new() })
 }
 
-/// A refusal on its way out of a handler. [`told`] logs it under the request's id.
+/// An error returned by a handler. [`map_errors`] logs it with the request ID.
 pub struct Refusal(Error);
 
 impl From<Error> for Refusal {
@@ -89,7 +89,7 @@ impl IntoResponse for Refusal {
     }
 }
 
-/// Turns refusals into problems, logged under the request's id.
+/// Converts an [`ApiError`] to a problem response and logs it with the request ID.
 pub(crate) async fn told(request: Request, next: Next) -> Response {
     let request_id = request.extensions().get::<OpContext>().map(|cx| cx.request_id.clone()).unwrap_or_default();
     let mut response = next.run(request).await;

@@ -1,4 +1,4 @@
-//! Who is told of alerts, and what became of the messages.
+//! Endpoints for alert receivers and deliveries.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// The configured receivers.
+/// Lists the configured receivers.
 #[utoipa::path(get, path = "/alert-receivers", tag = "alerts", operation_id = "listReceivers",
     responses((status = 200, body = Page<Receiver>)))]
 pub(super) async fn list(
@@ -24,7 +24,7 @@ pub(super) async fn list(
     Ok(whole(services.list_receivers(&cx)?))
 }
 
-/// Sends a test to the receiver with that name, once; `failure` says why it did not arrive.
+/// Sends a test notification to the named receiver, without retries. If it is not delivered, `failure` gives the reason.
 #[utoipa::path(post, path = "/alert-receivers/{id}/test", tag = "alerts", operation_id = "testReceiver", params(Address),
     responses((status = 200, body = Delivery)))]
 pub(super) async fn test(
@@ -35,7 +35,7 @@ pub(super) async fn test(
     Ok(Json(services.test_receiver(&cx, &address.id).await?.into()))
 }
 
-/// The last 50 messages, newest first.
+/// Lists the last 50 deliveries, newest first.
 #[utoipa::path(get, path = "/alert-deliveries", tag = "alerts", operation_id = "listDeliveries",
     responses((status = 200, body = Page<Delivery>)))]
 pub(super) async fn deliveries(

@@ -1,4 +1,4 @@
-//! Web sessions of people, and ending them.
+//! Endpoints to list and end users' web sessions.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Somebody's web sessions, newest first: one's own, or as an administrator of everything anybody's.
+/// Lists a user's web sessions, newest first. Only administrators of the whole fleet can list another user's.
 #[utoipa::path(get, path = "/people/{id}/sessions", tag = "access", operation_id = "listSessions", params(Address),
     responses((status = 200, body = Page<Session>)))]
 pub(super) async fn list(
@@ -28,11 +28,11 @@ pub(super) async fn list(
     Ok(whole(services.list_sessions_of(&cx, &AccountId(address.id)).await?))
 }
 
-/// The account and the web session in an address.
+/// The path parameters that identify a web session.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Path)]
 pub struct One {
-    /// The account's id.
+    /// The account's ID.
     #[param(example = "0199c0de-0000-7000-8000-000000000003")]
     id: String,
     /// The session's `key`.
@@ -40,9 +40,9 @@ pub struct One {
     key: String,
 }
 
-/// Ends a web session: one's own, or as an administrator of everything somebody else's.
+/// Ends a web session. Only administrators of the whole fleet can end another user's.
 #[utoipa::path(delete, path = "/people/{id}/sessions/{key}", tag = "access", operation_id = "endSession", params(One),
-    responses((status = 204, description = "It has ended.")))]
+    responses((status = 204, description = "The session has ended.")))]
 pub(super) async fn end(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! The settings of an ensemble, and their change: the plan with `dryRun=true`, else the operation.
+//! Endpoints to read and change an ensemble's settings.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -29,15 +29,15 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// New values, whether members restart for them, why, and the plan that was read.
+/// A request to change settings.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"settings": {"syncLimit": "12", "maxClientCnxns": null}, "later": false, "reason": "CHG-1046: slow disks", "plan": "3f1c9a"}))]
 pub struct Configure {
-    /// By their key in `zoo.cfg`; `null` for the default. What is left out stays as it is. A number may also be sent as one.
+    /// New values by `zoo.cfg` key; `null` restores the default. Omitted settings are unchanged. Numbers may also be sent as JSON numbers.
     #[schema(value_type = BTreeMap<String, Option<String>>)]
     settings: BTreeMap<String, SettingValue>,
-    /// Only write them: no member restarts for it.
+    /// Write the settings without restarting members.
     #[serde(default)]
     #[schema(example = false, nullable = false)]
     later: bool,
@@ -47,13 +47,12 @@ pub struct Configure {
     plan: Option<String>,
 }
 
-/// A value.
+/// The JSON types that a setting accepts.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum SettingValue {
-    /// A number.
     Number(i64),
-    /// The same as text; the only form of `4lw.commands.whitelist`.
+    /// A number as a string, or the value of `4lw.commands.whitelist`.
     Text(String),
     /// `null`.
     Default,
@@ -77,11 +76,11 @@ impl Configure {
 
 fn unknown(name: &str) -> Error {
     let name: String = name.chars().take(100).collect();
-    let what = format!("could not accept setting `{name}`: there is none of that name");
+    let what = format!("unknown setting `{name}`");
     Error::new(AppError::BadParameter { name, why: "there is no such setting".into() }, what)
 }
 
-/// The settings as they stand, each with its default and its bounds. Read from Kubernetes when they are asked for.
+/// Returns the current settings with their defaults and bounds, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/settings", tag = "ensembles", operation_id = "getSettings",
     params(Address), responses((status = 200, body = Settings)))]
 pub(super) async fn get(
@@ -92,10 +91,10 @@ pub(super) async fn get(
     Ok(Json(services.get_settings(&cx, &address.into()).await?.into()))
 }
 
-/// Gives settings other values, and restarts the members one by one so that each reads them.
+/// Changes settings and restarts the members one at a time to apply them.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/configure", tag = "ensembles", operation_id = "configureEnsemble",
     params(Address, Mode, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
-    responses((status = 200, body = Plan, description = "With `dryRun=true`: what would be done."), (status = 202, body = Operation)))]
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn configure(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! Links to an ensemble's status page.
+//! Endpoints for links to an ensemble's status page.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// A link that needs no sign-in.
+/// A link to a status page that needs no sign-in.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "name": "checkout team", "by": "mei", "until": "2027-03-25T09:00:00Z", "secret": null}))]
 pub struct StatusLink {
@@ -29,7 +29,7 @@ pub struct StatusLink {
     by: String,
     #[schema(format = DateTime)]
     until: String,
-    /// Its whole address, told once, when it is made.
+    /// The full URL. Returned only when the link is created.
     secret: Option<String>,
 }
 
@@ -39,18 +39,18 @@ impl From<status_link::StatusLink> for StatusLink {
     }
 }
 
-/// For whom, and for how long.
+/// A request to create a status link.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"name": "checkout team", "days": 90}))]
 pub struct NewStatusLink {
-    /// At most 100 characters.
+    /// The link's audience; at most 100 characters.
     name: String,
-    /// 1 to 365.
+    /// The lifetime in days, 1 to 365.
     days: u32,
 }
 
-/// Links to the status page that have not expired.
+/// Lists the unexpired links to an ensemble's status page.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(Address),
     responses((status = 200, body = Page<StatusLink>)))]
 pub(super) async fn list(
@@ -61,7 +61,7 @@ pub(super) async fn list(
     Ok(whole(services.list_status_links(&cx, &address.into()).await?))
 }
 
-/// Makes a link by which anybody sees whether the ensemble is available, now and in the last 30 days.
+/// Creates a public link that shows the ensemble's availability, now and over the last 30 days.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(Address), request_body = NewStatusLink,
     responses((status = 201, body = StatusLink)))]
 pub(super) async fn create(
@@ -77,7 +77,7 @@ pub(super) async fn create(
 
 /// Revokes a link.
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(Address, access::Address),
-    responses((status = 204, description = "It is revoked.")))]
+    responses((status = 204, description = "The link was revoked.")))]
 pub(super) async fn revoke(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

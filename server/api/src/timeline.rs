@@ -1,4 +1,4 @@
-//! An ensemble's past.
+//! Endpoints for an ensemble's timeline and metric history.
 
 use std::sync::Arc;
 
@@ -16,31 +16,31 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Which time.
+/// The time range of the series.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Around {
     /// `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
     range: String,
-    /// The middle of the range; without it the range ends now.
+    /// The middle of the range. If omitted, the range ends now.
     #[param(example = "2026-12-25T03:10:00Z")]
     at: String,
 }
 
-/// Which entries.
+/// The time range of the timeline.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Back {
     /// How far back from now: `1h` (the default), `6h`, `24h`, `7d`, `30d` or `1y`.
     range: String,
-    /// Before this time.
+    /// Only entries before this time.
     #[param(example = "2026-12-25T03:10:00Z")]
     before: String,
 }
 
-/// What happened to an ensemble, newest first: health, roles, pods, spec, findings, operations and Kubernetes events.
+/// Returns an ensemble's timeline, newest first: health, roles, pods, spec, findings, operations and Kubernetes events.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/timeline", tag = "ensembles", operation_id = "getTimeline", params(Address, Back),
     responses((status = 200, body = Timeline)))]
 pub(super) async fn entries(
@@ -52,7 +52,7 @@ pub(super) async fn entries(
     Ok(Json(services.list_timeline(&cx, &address.into(), &TimelineQuery { range, before, at: String::new() }).await?.into()))
 }
 
-/// The numbers of each member at 180 points, each the peak of its interval.
+/// Returns each member's metrics as 180 points, each the peak of its interval.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/series", tag = "ensembles", operation_id = "getSeries", params(Address, Around),
     responses((status = 200, body = Series)))]
 pub(super) async fn series(

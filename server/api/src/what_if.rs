@@ -1,4 +1,4 @@
-//! What a loss would cost.
+//! The endpoint that simulates the loss of nodes, zones or pods.
 
 use std::sync::Arc;
 
@@ -11,33 +11,33 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::{extract::Asked, wire::word};
 
-/// What is lost. Names are parted by commas.
+/// The outage to simulate.
 #[derive(Default, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Lost {
     /// Only in this cluster.
     cluster: String,
-    /// Nodes.
+    /// Node names, separated by commas.
     #[param(example = "node-1,node-2")]
     nodes: String,
-    /// Zones.
+    /// Zone names, separated by commas.
     zones: String,
-    /// Pods, as `namespace/name`.
+    /// Pods as `namespace/name`, separated by commas.
     pods: String,
 }
 
-/// What it would cost.
+/// The impact of a simulated outage.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"affected": [], "unmatched": ["node-2"]}))]
 pub struct WhatIf {
-    /// The worst first.
+    /// The affected ensembles, worst first.
     affected: Vec<Affected>,
-    /// Names that have no member which the caller may see.
+    /// The requested names that match no member visible to the caller.
     unmatched: Vec<String>,
 }
 
-/// An ensemble with members there.
+/// An ensemble that would lose members.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"ensemble": "alpha/orders/zk-orders", "loses": "margin", "pods": ["zk-orders-0"], "survives": 0}))]
 pub struct Affected {
@@ -50,7 +50,7 @@ pub struct Affected {
     survives: Option<u16>,
 }
 
-/// Which ensembles would lose margin, quorum or data if nodes, zones or pods were lost at once. Changes nothing.
+/// Reports which ensembles would lose margin, quorum or data if the given nodes, zones or pods failed together. Changes nothing.
 #[utoipa::path(get, path = "/what-if", tag = "ensembles", operation_id = "whatIf", params(Lost),
     responses((status = 200, body = WhatIf)))]
 pub(super) async fn get(

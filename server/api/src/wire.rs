@@ -1,5 +1,6 @@
-//! What goes over the wire: types of their own, so that nothing new in the model leaks by itself. Names are camelCase, times RFC 3339 in UTC,
-//! kinds the words of the model.
+//! Request and response types. They are separate from the model, so that additions to it don't leak into the API.
+//!
+//! Field names are camelCase, times are RFC 3339 in UTC, and enum values are the model's keys.
 
 mod access;
 mod action;

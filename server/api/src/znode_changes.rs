@@ -1,4 +1,6 @@
-//! Changes of znodes. Each names the version that was read, is recorded before it is made, and can be undone as long as nobody wrote since.
+//! Endpoints that change znodes.
+//!
+//! Each change names the expected version, is recorded before it is applied, and can be undone unless the znodes have been modified since.
 
 use std::sync::Arc;
 
@@ -30,18 +32,18 @@ use crate::problem::Refusal;
 
 type Answer = Result<Json<ZnodeChangeMade>, Refusal>;
 
-/// Which znode.
+/// The znode to read.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct At {
-    /// From the root, like `/brokers/ids`.
+    /// The absolute path, such as `/brokers/ids`.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
 }
 
-/// A znode's bytes as they are. `ETag` is the version that a change must name.
+/// Returns a znode's raw data. The `ETag` is the version to send with a change.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/data", tag = "znodes", operation_id = "getZnodeData", params(Address, At),
     responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>, headers(("ETag" = String, description = "The version of the data.")))))]
 pub(super) async fn data(
@@ -61,7 +63,7 @@ pub(super) async fn data(
     Ok((headers, bytes).into_response())
 }
 
-/// Changes that were made through Menagerie at and below a znode, the newest ten.
+/// Lists the last ten changes made through Menagerie to a znode or its descendants.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/changes", tag = "znodes", operation_id = "listZnodeChanges", params(Address, At),
     responses((status = 200, body = Page<ZnodeChangeRow>)))]
 pub(super) async fn list(
@@ -105,9 +107,9 @@ pub(super) async fn write(
     .await
 }
 
-/// Replaces a znode's ACL, with `below` that of everything below it, too.
+/// Replaces a znode's ACL, recursively if `below` is set.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl", tag = "znodes", operation_id = "setZnodeAcl", params(Address, Mode),
-    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, what stands at and below it.")))]
+    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeMade, description = "The result, or a preview with `dryRun=true`.")))]
 pub(super) async fn acl(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -121,7 +123,7 @@ pub(super) async fn acl(
     change(&services, &cx, &address.into(), body.change()?, body.confirmed()?).await
 }
 
-/// Limits what may stand at and below a znode, or removes its quota.
+/// Sets or removes a subtree's quota.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota", tag = "znodes", operation_id = "setZnodeQuota", params(Address),
     request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeMade)))]
 pub(super) async fn quota(
@@ -133,9 +135,9 @@ pub(super) async fn quota(
     change(&services, &cx, &address.into(), body.change()?, confirmed(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
-/// Copies a znode with everything below it, but for ephemeral ones.
+/// Copies a subtree, except for ephemeral znodes.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy", tag = "znodes", operation_id = "copyZnode", params(Address, Mode),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, what would be copied.")))]
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeMade, description = "The result, or a preview with `dryRun=true`.")))]
 pub(super) async fn copy(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -146,9 +148,9 @@ pub(super) async fn copy(
     carry(&services, &cx, &address.into(), (ZnodeDeed::Copy, mode), body).await
 }
 
-/// Gives a znode another path, with everything below it. In one transaction as long as it fits into one.
+/// Moves a subtree. The move is atomic if it fits into one transaction.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(Address, Mode),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, what would be moved.")))]
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeMade, description = "The result, or a preview with `dryRun=true`.")))]
 pub(super) async fn move_subtree(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -159,9 +161,9 @@ pub(super) async fn move_subtree(
     carry(&services, &cx, &address.into(), (ZnodeDeed::Move, mode), body).await
 }
 
-/// Deletes a znode, with `below` everything below it, too.
+/// Deletes a znode, recursively if `below` is set.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete", tag = "znodes", operation_id = "deleteZnode", params(Address, Mode),
-    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, what would be deleted.")))]
+    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeMade, description = "The result, or a preview with `dryRun=true`.")))]
 pub(super) async fn delete(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -175,9 +177,9 @@ pub(super) async fn delete(
     change(&services, &cx, &address.into(), body.change()?, body.confirmed()?).await
 }
 
-/// Deletes a batch of a znode's children in order of name, each with everything below it. Repeat it until `cleared.remaining` is 0.
+/// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(Address, Mode),
-    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeMade, description = "Done; with `dryRun=true`, whether an undo would be kept.")))]
+    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeMade, description = "The result, or with `dryRun=true` whether it could be undone.")))]
 pub(super) async fn clear(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,
@@ -192,7 +194,7 @@ pub(super) async fn clear(
     change(&services, &cx, &address.into(), clear, confirmed).await
 }
 
-/// Brings back what there was before a change, as long as nobody wrote since and no longer than 30 days.
+/// Undoes a change from the last 30 days, unless the znodes have been modified since.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo", tag = "znodes", operation_id = "undoZnodeChange", params(Address),
     request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeMade)))]
 pub(super) async fn undo(

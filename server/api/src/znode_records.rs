@@ -1,4 +1,4 @@
-//! Trees that are taken along: out as lines of JSON, in by pieces.
+//! Endpoints to export subtrees as JSON Lines and to import them in batches.
 
 use std::sync::Arc;
 
@@ -33,23 +33,24 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Which tree, and where to go on.
+/// The subtree to export, and the position to resume from.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Tree {
-    /// The znode that it begins with.
+    /// The subtree's root.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
-    /// The last path that came, where an export broke off.
+    /// The last path received, to resume an interrupted export.
     #[serde(default)]
     #[param(nullable = false)]
     after: String,
 }
 
-/// A znode and everything below it but ephemeral znodes, one `ZnodeRecord` a line, parents first. The connection breaks where not all of it could be read: go on with
-/// `after`.
+/// Exports a subtree without its ephemeral znodes, one `ZnodeRecord` per line, parents first.
+///
+/// If a read fails, the connection is aborted. Resume with `after`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/export", tag = "znodes", operation_id = "exportZnodes", params(Address, Tree),
     responses((status = 200, content_type = "text/plain", body = String)))]
 pub(super) async fn export(
@@ -59,7 +60,7 @@ pub(super) async fn export(
     Asked(tree): Asked<Tree>,
 ) -> Result<Response, Refusal> {
     let mut export = services.export_znodes(&cx, &address.into(), &tree.path, &tree.after).await?;
-    // A refusal is an answer of its own, so the first piece is read before anything is sent.
+    // Read the first batch before sending anything, so that a failure can still become an error response.
     let first = export.next(&services, &cx).await?.unwrap_or_default();
     let pieces = async_stream::stream! {
         let text = |records: Vec<Record>| records.iter().map(Record::line).collect::<String>();
@@ -68,7 +69,7 @@ pub(super) async fn export(
             match piece {
                 Ok(records) => yield Ok(text(records)),
                 Err(refused) => {
-                    error!(request.id = cx.request_id, error = refused.chain(), "could not finish an export of znodes");
+                    error!(request.id = cx.request_id, error = refused.chain(), "could not finish a znode export");
                     yield Err(refused);
                     break;
                 }
@@ -80,15 +81,15 @@ pub(super) async fn export(
     Ok((headers, Bytes::from_stream(pieces)).into_response())
 }
 
-/// Converts a znode of an imported file.
+/// Parses one znode of an imported file.
 pub fn record(znode: serde_json::Value) -> Result<Record> {
     let unknown = |error| wrong(Field::Data, ZnodeFault::File(FileFault::Unknown)).because(error);
     serde_json::from_value::<ZnodeRecord>(znode).map_err(unknown)?.read()
 }
 
-/// Creates znodes, parents first. What is there already stays as it is: with `replace` it gets the data that is sent.
+/// Imports znodes, parents first. Existing znodes keep their data unless `replace` is set.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/import", tag = "znodes", operation_id = "importZnodes", params(Address, Mode),
-    request_body = ImportZnodes, responses((status = 200, body = ZnodesImported, description = "Done; with `dryRun=true`, what would be done.")))]
+    request_body = ImportZnodes, responses((status = 200, body = ZnodesImported, description = "The result, or a preview with `dryRun=true`.")))]
 pub(super) async fn import(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<OpContext>,

@@ -1,4 +1,4 @@
-//! How much a tree holds.
+//! The endpoint that measures a subtree's size.
 
 use std::sync::Arc;
 
@@ -15,12 +15,12 @@ use super::{
 };
 use crate::problem::Refusal;
 
-/// Which tree.
+/// The subtree to measure.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Measured {
-    /// The znode that it begins with.
+    /// The subtree's root.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,

@@ -1,4 +1,4 @@
-//! Znodes: one with its data, and its children in pieces.
+//! Endpoints to read, list, search and compare znodes.
 
 use std::sync::Arc;
 
@@ -21,22 +21,22 @@ const LIST: &str = "children";
 const FOUND: &str = "found";
 const COMPARED: &str = "compared";
 
-/// Which znode.
+/// The znode to read, and the format of its data.
 #[derive(Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Which {
-    /// From the root, like `/brokers/ids`.
+    /// The absolute path, such as `/brokers/ids`.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
-    /// `json`, `text`, `hex`, `raw` for packed data as it is stored, or `decoded` for formats of known programs. Absent: the first that fits of `json`, `text` and
-    /// `hex`.
+    /// `json`, `text`, `hex`, `raw` (compressed data as stored) or `decoded` (formats of known applications). Defaults to the first of
+    /// `json`, `text` and `hex` that fits.
     #[param(nullable = false)]
     form: Option<String>,
 }
 
-/// A znode with its stat, data and ACL.
+/// Returns a znode's stat, data and ACL.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode", tag = "znodes", operation_id = "getZnode", params(Address, Which),
     responses((status = 200, body = Znode)))]
 pub(super) async fn get(
@@ -51,30 +51,32 @@ pub(super) async fn get(
     Ok(Json(services.get_znode(&cx, &address.into(), &query).await?.into()))
 }
 
-/// Two trees, and where to go on.
+/// The subtrees to compare.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Trees {
-    /// The tree in this ensemble.
+    /// The subtree's root in this ensemble.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
-    /// The other ensemble as `cluster/namespace/name`; the same where it is absent.
+    /// The other ensemble as `cluster/namespace/name`. Defaults to this ensemble.
     #[serde(default)]
     #[param(nullable = false)]
     with: String,
-    /// The tree there; the same path where it is absent.
+    /// The other subtree's root. Defaults to `path`.
     #[serde(default)]
     #[param(nullable = false)]
     other: String,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// Compares the data of two trees, without ephemeral znodes, ACLs, and branches that an ACL hides. A piece ends after five seconds, or with 200 differences: it may be empty and yet have a `next`.
+/// Compares the data of two subtrees, ignoring ephemeral znodes, ACLs, and branches that an ACL hides.
+///
+/// A page ends after five seconds or 200 differences, so an empty page can still have a `next`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/compare", tag = "znodes", operation_id = "compareZnodes", params(Address, Trees),
     responses((status = 200, body = Page<ZnodeDifference>)))]
 pub(super) async fn compare(
@@ -90,26 +92,28 @@ pub(super) async fn compare(
     Ok(Json(Page { items: page.rows.into_iter().map(ZnodeDifference::from).collect(), next, total: None }))
 }
 
-/// What is searched, and where to go on.
+/// The search criteria.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Wanted {
-    /// Below which znode.
+    /// The root of the subtree to search.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
-    /// What names or data contain, in capitals or not; nothing is found without it.
+    /// The text to find in names or data, ignoring case. If omitted, nothing matches.
     #[serde(default)]
     #[param(nullable = false)]
     text: String,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// Searches names and the first 64 kB of data below a znode. A piece ends after a second, or with 100 hits: it may be empty and yet have a `next`.
+/// Searches the names and the first 64 kB of data of the znodes in a subtree.
+///
+/// A page ends after one second or 100 hits, so an empty page can still have a `next`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/find", tag = "znodes", operation_id = "findZnodes", params(Address, Wanted),
     responses((status = 200, body = Page<ZnodeHit>)))]
 pub(super) async fn find(
@@ -125,26 +129,26 @@ pub(super) async fn find(
     Ok(Json(Page { items: page.hits.into_iter().map(ZnodeHit::from).collect(), next, total: None }))
 }
 
-/// Whose children, and where to go on.
+/// The children to list.
 #[derive(Deserialize, Serialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Whose {
-    /// The parent.
+    /// The parent's path.
     #[serde(default)]
     #[param(nullable = false)]
     path: String,
-    /// Only names that begin with this.
+    /// Only names with this prefix.
     #[serde(default)]
     #[param(nullable = false)]
     prefix: String,
-    /// `next` of the piece before.
+    /// The `next` value of the previous page.
     #[serde(skip_serializing_if = "cursor::no_filter")]
     #[param(nullable = false)]
     cursor: Option<String>,
 }
 
-/// A znode's children by name, 200 at a time.
+/// Lists a znode's children by name, 200 per page.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/children", tag = "znodes", operation_id = "listChildren",
     params(Address, Whose), responses((status = 200, body = Page<Child>)))]
 pub(super) async fn children(
@@ -156,7 +160,7 @@ pub(super) async fn children(
     let offset: u32 = cursor::read(LIST, &whose, whose.cursor.as_deref())?.unwrap_or_default();
     let query = ZnodeQuery { path: whose.path.clone(), prefix: whose.prefix.clone(), offset: offset.to_string(), ..ZnodeQuery::default() };
     let level = services.get_znode(&cx, &address.into(), &query).await?.levels.pop();
-    // Children that went meanwhile may have made the list shorter than the cursor reaches: then it has ended.
+    // If children were deleted in the meantime, the cursor may point past the end of the list.
     let Some(ChildrenPage { children, total, .. }) = level.filter(|level| level.offset == offset) else {
         return Ok(Json(Page { items: Vec::new(), next: None, total: None }));
     };

@@ -1,4 +1,4 @@
-//! Each verb: ask, then print as wished.
+//! Runs each subcommand: sends its requests and prints the result in the chosen format.
 
 use std::io::Write;
 
@@ -72,7 +72,7 @@ async fn run(panel: &Panel, ask: &Ask) -> Result<(), Failure> {
     }
 }
 
-/// Every piece of a list.
+/// Fetches every page of a list and returns the items as one array.
 pub(super) async fn all(remote: &Remote, path: &[&str], query: &[(&str, &str)]) -> Result<Value, Failure> {
     let (mut items, mut cursor) = (Vec::new(), None::<String>);
     loop {
@@ -94,7 +94,7 @@ fn settings(wanted: &Configure) -> Value {
     json!({ "settings": settings, "later": wanted.later })
 }
 
-/// A shell has no line breaks at hand.
+/// Builds the request body. Expands `\n`, because line breaks are awkward to type in a shell.
 fn fields(wanted: &PodTemplate) -> Value {
     let lines = |value: &Option<String>| value.as_ref().map(|value| value.replace("\\n", "\n"));
     let fields: serde_json::Map<String, Value> = wanted.fields.iter().map(|(key, value)| (key.clone(), json!(lines(value)))).collect();
@@ -139,7 +139,7 @@ pub(super) fn show(out: Output, answer: &Value, table: impl FnOnce(&Value) -> St
     })
 }
 
-/// Prints a text with a line's end.
+/// Prints a line to stdout.
 pub(super) fn print(text: &str) -> Result<(), Failure> {
     writeln!(std::io::stdout(), "{text}").map_err(|error| match error.kind() {
         std::io::ErrorKind::BrokenPipe => Failure::Unread,
@@ -147,13 +147,13 @@ pub(super) fn print(text: &str) -> Result<(), Failure> {
     })
 }
 
-/// The address of `cluster/namespace/name`, and what is below it.
+/// Returns the URL path segments for `cluster/namespace/name`, followed by `rest`.
 pub(super) fn below<'a>(ensemble: &'a str, rest: &[&'a str]) -> Result<Vec<&'a str>, Failure> {
     let name: [&str; 3] = parts(ensemble, "cluster/namespace/name")?;
     Ok([&["ensembles"], &name[..], rest].concat())
 }
 
-/// The parts of a name of that form, none of them empty.
+/// Splits a name at `/` into exactly `N` non-empty parts. `pattern` describes them in the error message.
 pub(super) fn parts<'a, const N: usize>(name: &'a str, form: &str) -> Result<[&'a str; N], Failure> {
     let parts: Vec<&str> = name.split('/').collect();
     let whole = <[&str; N]>::try_from(parts).ok().filter(|parts| !parts.contains(&""));

@@ -1,4 +1,4 @@
-//! Changes of ensembles as they are typed: what shall be so, and how it is confirmed.
+//! Arguments of the subcommands that change an ensemble.
 
 use clap::{Args, Subcommand, ValueEnum};
 
@@ -31,7 +31,7 @@ pub enum Change {
     PodTemplate(PodTemplate),
 }
 
-/// A change of size.
+/// Arguments of `scale`.
 #[derive(Args, Debug)]
 pub struct Scale {
     /// `cluster/namespace/name`.
@@ -43,32 +43,32 @@ pub struct Scale {
     pub confirm: Confirm,
 }
 
-/// A restart.
+/// Arguments of `restart`.
 #[derive(Args, Debug)]
 pub struct Restart {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// Who restarts the members.
+    /// The restart method.
     #[arg(long, value_enum, default_value_t)]
     pub by: By,
     #[command(flatten)]
     pub confirm: Confirm,
 }
 
-/// Who restarts the members.
+/// The restart method.
 #[derive(ValueEnum, Clone, Copy, Debug, Default)]
 pub enum By {
     /// Menagerie, leader last.
     #[default]
     Panel,
-    /// The operator or Kubernetes, by its own trigger.
+    /// The operator or Kubernetes, through its own trigger.
     Owner,
-    /// The operator, by an annotation of the pods.
+    /// The operator, triggered by a pod annotation.
     Annotation,
 }
 
 impl By {
-    /// The word in a request.
+    /// Returns the value that the REST API expects.
     pub const fn word(self) -> &'static str {
         match self {
             By::Panel => "panel",
@@ -78,7 +78,7 @@ impl By {
     }
 }
 
-/// A stop.
+/// Arguments of `stop`.
 #[derive(Args, Debug)]
 pub struct Stop {
     /// `cluster/namespace/name`.
@@ -87,7 +87,7 @@ pub struct Stop {
     pub confirm: Confirm,
 }
 
-/// A start.
+/// Arguments of `start`.
 #[derive(Args, Debug)]
 pub struct Start {
     /// `cluster/namespace/name`.
@@ -96,7 +96,7 @@ pub struct Start {
     pub confirm: Confirm,
 }
 
-/// A deletion.
+/// Arguments of `delete`.
 #[derive(Args, Debug)]
 pub struct Delete {
     /// `cluster/namespace/name`.
@@ -108,7 +108,7 @@ pub struct Delete {
     pub confirm: Confirm,
 }
 
-/// A change of version.
+/// Arguments of `upgrade`.
 #[derive(Args, Debug)]
 pub struct Upgrade {
     /// `cluster/namespace/name`.
@@ -119,7 +119,7 @@ pub struct Upgrade {
     pub confirm: Confirm,
 }
 
-/// A repair.
+/// Arguments of `repair`.
 #[derive(Args, Debug)]
 pub struct Repair {
     /// `cluster/namespace/name`.
@@ -128,23 +128,23 @@ pub struct Repair {
     pub confirm: Confirm,
 }
 
-/// Replacing a lost member.
+/// Arguments of `replace`.
 #[derive(Args, Debug)]
 pub struct Replace {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// Its `myid`.
+    /// The member's `myid`.
     pub member: u8,
     #[command(flatten)]
     pub confirm: Confirm,
 }
 
-/// A change of settings.
+/// Arguments of `configure`.
 #[derive(Args, Debug)]
 pub struct Configure {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `key=value` with the key of zoo.cfg; `key=` restores the default.
+    /// `key=value` with a zoo.cfg key; `key=` restores the default.
     #[arg(required = true, value_parser = setting)]
     pub settings: Vec<(String, Option<String>)>,
     /// Write the settings without restarting members.
@@ -154,7 +154,7 @@ pub struct Configure {
     pub confirm: Confirm,
 }
 
-/// A change of the pod template.
+/// Arguments of `pod-template`.
 #[derive(Args, Debug)]
 pub struct PodTemplate {
     /// `cluster/namespace/name`.
@@ -171,10 +171,10 @@ pub(super) fn setting(text: &str) -> Result<(String, Option<String>), String> {
     Ok((key.to_owned(), (!value.is_empty()).then(|| value.to_owned())))
 }
 
-/// How a change is confirmed.
+/// Options for confirming a change.
 #[derive(Args, Debug)]
 pub struct Confirm {
-    /// The reason, kept in the audit.
+    /// The reason for the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
     /// Confirm only the plan with this fingerprint.

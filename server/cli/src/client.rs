@@ -1,4 +1,4 @@
-//! A panel over HTTP: one token, JSON in and out, problems as failures.
+//! The HTTP client for the REST API. It adds the token, exchanges JSON and converts problem responses to failures.
 
 use std::{
     fs,
@@ -11,23 +11,21 @@ use serde_json::Value;
 
 use super::{Failure, Panel, wait::Patience};
 
-/// For a connection, and for each piece of an answer; a stream says something more often.
+/// Timeouts for connecting and for each chunk of a response. Event streams send keep-alives more often than the read timeout.
 const CONNECT: Duration = Duration::from_secs(10);
 const READ: Duration = Duration::from_secs(120);
-/// Between two tries of a panel that does not answer.
+/// The delay between attempts while the server is unavailable.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// A panel and a token.
+/// A client for one Menagerie server.
 pub struct Remote {
     client: Client,
     server: Url,
     token: Option<String>,
-    /// How long is waited.
     pub patience: Patience,
 }
 
 impl Remote {
-    /// The panel that the arguments name.
     pub fn new(panel: &Panel) -> Result<Self, Failure> {
         let server =
             Url::parse(&panel.server).map_err(|error| Failure::Usage(format!("could not read --server `{}`: {error}", panel.server)))?;
@@ -41,12 +39,11 @@ impl Remote {
         Ok(Self { client, server, token, patience })
     }
 
-    /// Reads something.
     pub async fn get(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Value, Failure> {
         read(self.request(Method::GET, path)?.query(query)).await
     }
 
-    /// Asks a panel that may be replaced meanwhile: tries again while nobody is there, or somebody who is not ready.
+    /// Retries while the server is unreachable or not ready, up to the reconnect timeout, because it may be restarting.
     pub async fn patiently<T>(&self, attempt: impl AsyncFn() -> Result<T, Failure>) -> Result<T, Failure> {
         let began = Instant::now();
         loop {
@@ -57,18 +54,16 @@ impl Remote {
         }
     }
 
-    /// Asks for something.
     pub async fn post(&self, path: &[&str], query: &[(&str, &str)], body: &Value) -> Result<Value, Failure> {
         read(self.request(Method::POST, path)?.query(query).json(body)).await
     }
 
-    /// Sends bytes.
     pub async fn send(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<Value, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
         read(request.header("content-type", "application/octet-stream").body(bytes)).await
     }
 
-    /// A stream of events, from where the last one ended.
+    /// Opens an event stream, resuming after `last_event_id` if it is given.
     pub async fn stream(&self, path: &[&str], last_event_id: Option<&str>) -> Result<Lines, Failure> {
         let request = self.request(Method::GET, path)?;
         lines(match last_event_id {
@@ -78,14 +73,13 @@ impl Remote {
         .await
     }
 
-    /// An answer that comes line by line.
     pub async fn lines(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Lines, Failure> {
         lines(self.request(Method::GET, path)?.query(query)).await
     }
 
     fn request(&self, method: Method, path: &[&str]) -> Result<RequestBuilder, Failure> {
         let mut url = self.server.clone();
-        let not_a_base = |()| Failure::Usage(format!("--server `{}` is not a valid address", self.server));
+        let not_a_base = |()| Failure::Usage(format!("--server `{}` is not a valid base URL", self.server));
         url.path_segments_mut().map_err(not_a_base)?.pop_if_empty().extend(["api", "v1"]).extend(path);
         let request = self.client.request(method, url);
         Ok(match &self.token {
@@ -95,7 +89,7 @@ impl Remote {
     }
 }
 
-/// An answer that comes line by line.
+/// A response body that is read line by line.
 pub struct Lines {
     answer: Response,
     read: Vec<u8>,
@@ -103,7 +97,7 @@ pub struct Lines {
 }
 
 impl Lines {
-    /// The next line; nothing at the end.
+    /// Returns the next line, or `None` at the end.
     pub async fn next(&mut self) -> Result<Option<String>, Failure> {
         loop {
             if let Some(end) = self.read.iter().position(|byte| *byte == b'\n') {
@@ -113,7 +107,8 @@ impl Lines {
             if self.is_over {
                 return Ok(None);
             }
-            let piece = self.answer.chunk().await.map_err(|error| Failure::Unreachable(format!("the answer broke off: {error}")))?;
+            let piece =
+                self.answer.chunk().await.map_err(|error| Failure::Unreachable(format!("the response was interrupted: {error}")))?;
             match piece {
                 Some(piece) => self.read.extend_from_slice(&piece),
                 None => self.is_over = true,
@@ -122,8 +117,8 @@ impl Lines {
     }
 }
 
-/// The token: from the environment, else from the file.
-#[expect(clippy::disallowed_methods, reason = "an argument would be seen by everybody on the machine, and no configuration is read here")]
+/// Reads the token from `MENAGERIE_TOKEN`, or else from the token file.
+#[expect(clippy::disallowed_methods, reason = "other users can see arguments, and the client doesn't load the configuration")]
 fn token(panel: &Panel) -> Result<Option<String>, Failure> {
     let read = |file: &PathBuf| {
         let failed = |error| Failure::Usage(format!("could not read --token-file {}: {error}", file.display()));
@@ -142,7 +137,7 @@ async fn lines(request: RequestBuilder) -> Result<Lines, Failure> {
 
 async fn read(request: RequestBuilder) -> Result<Value, Failure> {
     let answer = answered(request).await?;
-    answer.json().await.map_err(|error| Failure::Failed(format!("could not read the server's answer: {error}")))
+    answer.json().await.map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }
 
 async fn answered(request: RequestBuilder) -> Result<Response, Failure> {
@@ -153,6 +148,6 @@ async fn answered(request: RequestBuilder) -> Result<Response, Failure> {
     let status = answer.status();
     match answer.json::<Value>().await {
         Ok(problem) => Err(Failure::Refused(Box::new(problem))),
-        Err(_) => Err(Failure::Failed(format!("the server answered {status}, but not like Menagerie: check --server"))),
+        Err(_) => Err(Failure::Failed(format!("the server returned {status} and doesn't appear to be Menagerie: check --server"))),
     }
 }

@@ -1,11 +1,11 @@
-//! A new ensemble as it is typed.
+//! The `create` subcommand's arguments and request body.
 
 use clap::Args;
 use serde_json::{Map, Value, json};
 
 use super::{Confirm, Failure, ask::parts, change::setting};
 
-/// A new ensemble.
+/// Arguments of `create`.
 #[derive(Args, Debug)]
 pub struct Create {
     /// `cluster/namespace/name`.
@@ -15,8 +15,8 @@ pub struct Create {
     /// The number of voters.
     #[arg(long, default_value_t = 3)]
     pub members: u16,
-    /// `field=value` with the names of REST: cpu, memory, heapMb, storage, storageClass, driver, volumes, networkPolicy, nodeSelector, tolerations,
-    /// antiAffinity, labels, annotations; `\n` between lines.
+    /// `field=value` with REST field names: cpu, memory, heapMb, storage, storageClass, driver, volumes, networkPolicy, nodeSelector,
+    /// tolerations, antiAffinity, labels, annotations; `\n` between lines.
     #[arg(value_parser = setting)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]
@@ -24,7 +24,7 @@ pub struct Create {
 }
 
 impl Create {
-    /// What REST is asked for.
+    /// Builds the request body.
     pub(super) fn body(&self) -> Result<Value, Failure> {
         let [cluster, namespace, name] = parts(&self.ensemble, "cluster/namespace/name")?;
         let fields = self.fields.iter().map(|(key, value)| Ok((key.clone(), typed(key, value.as_deref())?)));
@@ -36,7 +36,7 @@ impl Create {
     }
 }
 
-/// All but two of the fields are texts.
+/// Converts a field's value to the JSON type that the REST API expects.
 fn typed(key: &str, value: Option<&str>) -> Result<Value, Failure> {
     let Some(text) = value else { return Ok(Value::Null) };
     let wrong = |form: &str| Failure::Usage(format!("{key}: `{text}` is not {form}"));

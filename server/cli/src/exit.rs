@@ -1,31 +1,39 @@
-//! Exit codes that mean something: 0 done; 1 failed, or not done by OpenSaola; 2 wrong usage; 3 refused or blocked; 4 not found; 5 conflict: busy or
-//! outdated; 6 the panel cannot be reached; 7 waited in vain: paused, or the time is up.
+//! Failures and their exit codes.
+//!
+//! - 0: success
+//! - 1: failed, or not applied by OpenSaola
+//! - 2: invalid usage
+//! - 3: refused or blocked
+//! - 4: not found
+//! - 5: conflict (busy or outdated)
+//! - 6: the server is unreachable
+//! - 7: stopped waiting (paused or timed out)
 
 use std::{fmt, process::ExitCode};
 
 use serde_json::Value;
 
-/// Why a verb did not do what was asked.
+/// The reason why a subcommand failed.
 #[derive(Debug)]
 pub enum Failure {
-    /// The arguments mean nothing.
+    /// The arguments are invalid.
     Usage(String),
-    /// The panel refused: its problem, as it came.
+    /// The server rejected the request with this problem response.
     Refused(Box<Value>),
-    /// A plan that a guard blocks.
+    /// A guard blocks the plan.
     Blocked(String),
-    /// The panel did not answer.
+    /// The server didn't respond.
     Unreachable(String),
-    /// What is waited for has not ended, and may not without somebody.
+    /// The awaited operation hasn't ended, and may need a user to intervene.
     Waits(String),
-    /// Done, and not well: an operation that failed, an answer that cannot be read.
+    /// Any other failure, such as a failed operation or an unreadable response.
     Failed(String),
-    /// Whoever read what is printed has stopped: `| head` is no failure.
+    /// The reader closed stdout, as `| head` does. This counts as success.
     Unread,
 }
 
 impl Failure {
-    /// Whether a panel that starts anew would say it, too.
+    /// Returns whether a server restart could cause this failure.
     pub(super) fn is_passing(&self) -> bool {
         match self {
             Self::Unreachable(_) => true,
@@ -34,7 +42,6 @@ impl Failure {
         }
     }
 
-    /// The code that scripts decide by.
     pub fn code(&self) -> ExitCode {
         ExitCode::from(match self {
             Self::Unread => 0,

@@ -1,4 +1,7 @@
-//! The command's own verbs: a program beside the browser that asks a panel over REST. It holds no rules; what is refused, the panel refuses.
+//! The subcommands that call Menagerie's REST API.
+//!
+//! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
+//! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
 
 mod ask;
 mod change;
@@ -20,10 +23,10 @@ pub use exit::Failure;
 pub use platform::{Operator, Package};
 pub use znode::Znodes;
 
-/// Which panel, and as whom.
+/// Connection and output options.
 #[derive(Args, Debug)]
 pub struct Panel {
-    /// The address of the Menagerie server.
+    /// The URL of the Menagerie server.
     #[arg(long, env = "MENAGERIE_SERVER", default_value = "http://127.0.0.1:8080", global = true)]
     pub server: String,
     /// A file with an API token. The variable MENAGERIE_TOKEN takes precedence. Never pass a token as an argument: other users can see those.
@@ -40,19 +43,19 @@ pub struct Panel {
     pub reconnect: u64,
 }
 
-/// The form of what is printed.
+/// The output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Output {
-    /// For reading.
+    /// Human-readable tables.
     Table,
-    /// For scripts: JSON as in REST.
+    /// JSON as returned by the REST API, for scripts.
     Json,
 }
 
-/// What a panel can be asked.
+/// Commands that call a Menagerie server.
 #[derive(Subcommand, Debug)]
 pub enum Ask {
-    /// Ensembles.
+    /// List, show or watch ensembles.
     #[command(subcommand)]
     Ensembles(Ensembles),
     /// Show what a change would do, without doing it.
@@ -72,32 +75,32 @@ pub enum Ask {
     Delete(Delete),
     /// Upgrade ZooKeeper.
     Upgrade(Upgrade),
-    /// Restore what the healthy members run after a change that failed at its first member.
+    /// Roll back a change that failed at its first member to what the healthy members run.
     Repair(Repair),
-    /// Replace a member that is lost for good. The others copy their data to the new one.
+    /// Replace a permanently lost member. The new member syncs its data from the others.
     Replace(Replace),
     /// Change settings and restart the members, leader last.
     Configure(Configure),
-    /// OpenSaola packages.
+    /// Manage OpenSaola packages.
     #[command(subcommand)]
     Package(Package),
-    /// OpenSaola MiddlewareOperators.
+    /// Manage OpenSaola MiddlewareOperators.
     #[command(subcommand)]
     Operator(Operator),
     /// Change the pod template and recreate all pods.
     PodTemplate(PodTemplate),
-    /// Operations.
+    /// Inspect and control operations.
     #[command(subcommand)]
     Operations(Operations),
-    /// Znodes.
+    /// Read and change znodes.
     #[command(subcommand)]
     Znodes(Znodes),
 }
 
-/// Ensembles.
+/// List, show or watch ensembles.
 #[derive(Subcommand, Debug)]
 pub enum Ensembles {
-    /// List all that the token can see.
+    /// List the ensembles that the token can see.
     List {
         /// Filter by health.
         #[arg(long)]
@@ -112,7 +115,7 @@ pub enum Ensembles {
         #[arg(short)]
         q: Option<String>,
     },
-    /// Show one, with its members.
+    /// Show an ensemble and its members.
     Get {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -121,38 +124,38 @@ pub enum Ensembles {
     Watch,
 }
 
-/// Operations.
+/// Inspect and control operations.
 #[derive(Subcommand, Debug)]
 pub enum Operations {
-    /// List the newest.
+    /// List the most recent operations.
     List {
         /// Filter by state.
         #[arg(long)]
         state: Option<String>,
     },
-    /// Show one, with its steps.
+    /// Show an operation and its steps.
     Get {
-        /// Its id.
+        /// The operation's ID.
         id: String,
     },
-    /// Wait until it has ended.
+    /// Wait until an operation has ended.
     Wait {
-        /// Its id.
+        /// The operation's ID.
         id: String,
     },
     /// Pause after the current step.
     Pause {
-        /// Its id.
+        /// The operation's ID.
         id: String,
     },
     /// Continue a paused operation.
     Continue {
-        /// Its id.
+        /// The operation's ID.
         id: String,
     },
     /// Abort after the current step.
     Abort {
-        /// Its id.
+        /// The operation's ID.
         id: String,
     },
 }

@@ -1,4 +1,4 @@
-//! Packages and operators of OpenSaola as they are typed.
+//! Arguments of the subcommands for OpenSaola packages and operators.
 
 mod ask;
 mod pack;
@@ -9,16 +9,16 @@ use std::path::PathBuf;
 pub(crate) use ask::{operator, package};
 use clap::{Args, Subcommand};
 
-/// Packages of OpenSaola.
+/// Manage OpenSaola packages.
 #[derive(Subcommand, Debug)]
 pub enum Package {
-    /// List all that the token can see.
+    /// List the packages that the token can see.
     List {
         /// Filter by cluster.
         #[arg(long)]
         cluster: Option<String>,
     },
-    /// Show one, with the ensembles that use it.
+    /// Show a package and the ensembles that use it.
     Show {
         /// `cluster/package`.
         package: String,
@@ -29,7 +29,7 @@ pub enum Package {
     Publish {
         #[command(flatten)]
         archive: Archive,
-        /// The reason, kept in the audit.
+        /// The reason for the audit log.
         #[arg(long, default_value = "")]
         reason: String,
         /// Publish only if it replaces this package, as shown by `check`.
@@ -44,11 +44,11 @@ pub enum Package {
     Remove(OfPackage),
     /// Delete a package that failed to install, and enable the previous one.
     Heal(OfPackage),
-    /// Give an ensemble the enabled package. Its operator may then restart members in its own order.
+    /// Update an ensemble to the enabled package. Its operator may then restart members in its own order.
     Update {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Take back an update that OpenSaola can't carry out.
+        /// Withdraw an update that OpenSaola can't apply.
         #[arg(long)]
         take_back: bool,
         #[command(flatten)]
@@ -65,7 +65,7 @@ pub struct Archive {
     pub file: PathBuf,
 }
 
-/// A change of a package.
+/// Arguments for changing a package.
 #[derive(Args, Debug)]
 pub struct OfPackage {
     /// `cluster/package`.
@@ -74,26 +74,26 @@ pub struct OfPackage {
     pub confirm: Confirm,
 }
 
-/// MiddlewareOperators of OpenSaola.
+/// Manage OpenSaola MiddlewareOperators.
 #[derive(Subcommand, Debug)]
 pub enum Operator {
-    /// List all that the token can see.
+    /// List the operators that the token can see.
     List {
         /// Filter by cluster.
         #[arg(long)]
         cluster: Option<String>,
     },
-    /// Create one from the enabled package.
+    /// Create an operator from the enabled package.
     Create(New),
-    /// Upgrade one to the enabled package, and keep its own fields.
+    /// Upgrade an operator to the enabled package, keeping its overrides.
     Upgrade(OfOperator),
     /// Finish an interrupted upgrade.
     Restore(OfOperator),
-    /// Delete one that no ensemble needs.
+    /// Delete an operator that no ensemble needs.
     Remove(OfOperator),
 }
 
-/// A new operator.
+/// Arguments of `operator create`.
 #[derive(Args, Debug)]
 pub struct New {
     /// `cluster/namespace/name`.
@@ -114,7 +114,7 @@ pub struct New {
     pub confirm: Confirm,
 }
 
-/// A change of an operator.
+/// Arguments for changing an operator.
 #[derive(Args, Debug)]
 pub struct OfOperator {
     /// `cluster/namespace/name`.
@@ -123,10 +123,10 @@ pub struct OfOperator {
     pub confirm: Confirm,
 }
 
-/// How a change is confirmed.
+/// Options for confirming a change.
 #[derive(Args, Debug)]
 pub struct Confirm {
-    /// The reason, kept in the audit.
+    /// The reason for the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
     /// Confirm only the plan with this fingerprint.

@@ -1,4 +1,4 @@
-//! Answers as tables for people. What an answer lacks is a dash.
+//! Formats API responses for the terminal. Missing values are shown as a dash.
 
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::znode::visible;
@@ -10,7 +10,6 @@ pub(super) fn table(header: &[&str]) -> Table {
     table
 }
 
-/// A field as text.
 pub(super) fn field(value: &Value, key: &str) -> String {
     match &value[key] {
         Value::Null => "-".into(),
@@ -24,7 +23,7 @@ pub(super) fn rows(items: &Value) -> impl Iterator<Item = &Value> {
     items.as_array().into_iter().flatten()
 }
 
-/// `cluster/namespace/name`; an operation and a plan call the name their ensemble.
+/// Returns `cluster/namespace/name`. Operations and plans have the name in their `ensemble` field.
 fn full(value: &Value) -> String {
     let name = if value["ensemble"].is_string() { "ensemble" } else { "name" };
     ["cluster", "namespace", name].map(|key| field(value, key)).join("/")
@@ -39,7 +38,7 @@ pub fn ensembles(items: &Value) -> String {
     table.trim_fmt()
 }
 
-/// One line of a stream.
+/// Formats one stream event as a line.
 pub fn change(kind: &str, row: &Value) -> String {
     match kind {
         "gone" => format!("{} gone", full(row)),
@@ -56,7 +55,7 @@ pub fn ensemble(ensemble: &Value, members: &Value) -> String {
         table.add_row(["myid", "pod", "state", "votes", "zxid", "behind", "connections", "node"].map(|key| field(member, key)));
     }
     let [health, serving, voters, needed, since] = ["health", "serving", "voters", "needed", "since"].map(|key| field(ensemble, key));
-    let head = format!("{}: {health}, {serving} of {voters} voters serve, {needed} needed, since {since}", full(ensemble));
+    let head = format!("{}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}", full(ensemble));
     let found = rows(&ensemble["findings"]).map(|finding| format!("\n{} {}", field(finding, "fact"), field(finding, "advice")));
     format!("{head}\n\n{}\n{}", table.trim_fmt(), found.collect::<String>())
 }
@@ -112,7 +111,7 @@ pub fn znode(znode: &Value) -> String {
     }
 }
 
-/// What is used of the lower of both limits.
+/// Formats usage against the lower of the soft and hard limits.
 fn quota(quota: &Value) -> String {
     let of = |name: &str, [used, soft, hard]: [&str; 3]| {
         let most = [soft, hard].into_iter().filter_map(|limit| quota[limit].as_u64()).min()?;
@@ -156,15 +155,11 @@ pub fn planned_deletion(plan: &Value) -> String {
     format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", field(below, "count"), field(below, "newest"))
 }
 
-/// Warns of the parents in an answer whose sequence counters weren't carried over.
+/// Formats a warning that lists the parents whose sequence counters weren't carried over.
 pub(super) fn counters_behind(answer: &Value) -> String {
     let parents: String =
         rows(&answer["countersBehind"]).filter_map(Value::as_str).map(|parent| format!("\n  {}", visible(parent))).collect();
-    if parents.is_empty() {
-        parents
-    } else {
-        format!("\nwarning: sequence counters start again, so numbers will be used twice below:{parents}")
-    }
+    if parents.is_empty() { parents } else { format!("\nwarning: sequence counters were reset, so numbers will be reused below:{parents}") }
 }
 
 pub fn changes(items: &Value) -> String {
@@ -191,7 +186,7 @@ pub fn imported(sum: &Value) -> String {
     let [created, replaced, same, conflicts] = ["created", "replaced", "same", "conflicts"].map(|key| field(sum, key));
     let left = rows(&sum["first"]).map(|path| format!("\n  {}", path.as_str().unwrap_or_default())).collect::<String>();
     format!(
-        "created {created}, replaced {replaced}, unchanged {same}, left alone because they hold other data {conflicts}{left}{}",
+        "created {created}, replaced {replaced}, unchanged {same}, skipped because their data differs {conflicts}{left}{}",
         counters_behind(sum)
     )
 }

@@ -1,4 +1,4 @@
-//! Waiting for the end of an operation: through a panel that is replaced meanwhile, and never for what needs somebody.
+//! Waits for an operation to finish. Tolerates a server restart, and gives up if the operation needs user input.
 
 use std::time::{Duration, Instant};
 
@@ -6,21 +6,19 @@ use serde_json::Value;
 
 use super::{Failure, Output, ask::show, client::Remote, table};
 
-/// Between two questions.
 const PAUSE: Duration = Duration::from_secs(1);
-/// How long an operation may be paused before it is taken for one that waits for a person: somebody may look at it for a moment.
+/// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
 const LOOKED_AT: Duration = Duration::from_secs(10);
 
-/// How long is waited, as it was typed.
+/// Timeouts from the command line.
 #[derive(Clone, Copy, Debug)]
 pub struct Patience {
-    /// For a panel that does not answer.
+    /// How long to retry an unreachable server.
     pub panel: Duration,
-    /// For the end of what is waited for.
+    /// How long to wait for an operation to finish.
     pub end: Option<Duration>,
 }
 
-/// What follows from an operation's state.
 #[derive(Debug, PartialEq, Eq)]
 enum Next {
     Ask,
@@ -38,7 +36,7 @@ fn next(state: &str, paused_for: Duration) -> Next {
     }
 }
 
-/// Asks until the operation has ended, or nothing more can be expected.
+/// Polls until the operation finishes, stays paused or exceeds the timeout.
 pub(crate) async fn wait(remote: &Remote, out: Output, id: &str) -> Result<(), Failure> {
     let (began, mut paused) = (Instant::now(), None::<Instant>);
     loop {
@@ -64,7 +62,7 @@ pub(crate) async fn wait(remote: &Remote, out: Output, id: &str) -> Result<(), F
     }
 }
 
-/// What the panel says of it: where it stands, and why. An earlier panel has only a word for that.
+/// Formats the operation's headline and failure reason. Older servers send only the code in `trouble`.
 fn reason(answer: &Value) -> String {
     let said = [answer["headline"].as_str(), answer["why"].as_str().or(answer["trouble"].as_str())];
     said.into_iter().flatten().map(|said| format!(": {}", said.trim_end_matches('.'))).collect()
@@ -81,7 +79,7 @@ mod tests {
         let mut answer = json!({"headline": "Failed at step 2: Restart", "trouble": "trigger_unheard", "why": "Nobody acts on it."});
         assert_eq!(reason(&answer), ": Failed at step 2: Restart: Nobody acts on it");
         answer["why"] = Value::Null;
-        assert_eq!(reason(&answer), ": Failed at step 2: Restart: trigger_unheard", "of an earlier panel");
+        assert_eq!(reason(&answer), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
         assert_eq!(reason(&json!({"headline": "Paused; nothing more is touched"})), ": Paused; nothing more is touched");
     }
 

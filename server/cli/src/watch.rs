@@ -1,4 +1,4 @@
-//! Following a stream: one line for each event, until interrupted. A stream that ends is taken up where it was.
+//! Prints one line per server-sent event until interrupted. Resumes from the last event ID if the stream ends.
 
 use std::time::Duration;
 
@@ -6,10 +6,10 @@ use serde_json::Value;
 
 use super::{Failure, Output, ask::show, client::Remote, table};
 
-/// Between a stream that ended and the next: a panel that starts anew needs a moment.
+/// Gives a restarting server time to come up.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// One event of a stream, as far as it was read.
+/// A server-sent event, possibly still incomplete.
 #[derive(Default)]
 struct Event {
     kind: String,
@@ -17,13 +17,13 @@ struct Event {
     data: String,
 }
 
-/// Every change of an ensemble.
+/// Prints ensemble changes as they happen.
 pub(crate) async fn ensembles(remote: &Remote, out: Output) -> Result<(), Failure> {
     let mut last = None;
     loop {
         let mut lines = remote.patiently(async || remote.stream(&["events", "ensembles"], last.as_deref()).await).await?;
         let mut event = Event::default();
-        // A stream that breaks is one that ended: the next try says whether the panel is there.
+        // Treat an error as the end of the stream. Reconnecting shows whether the server is still up.
         while let Ok(Some(line)) = lines.next().await {
             if event.read(line.trim_end()) {
                 let whole = std::mem::take(&mut event);
@@ -36,7 +36,7 @@ pub(crate) async fn ensembles(remote: &Remote, out: Output) -> Result<(), Failur
 }
 
 impl Event {
-    /// Takes a line. Answers whether it was the event's last.
+    /// Parses a line and returns whether it completed the event.
     fn read(&mut self, line: &str) -> bool {
         match line.split_once(':').map(|(name, value)| (name, value.trim_start())) {
             Some(("event", kind)) => self.kind = kind.into(),
@@ -52,7 +52,7 @@ fn print(out: Output, event: &Event) -> Result<(), Failure> {
     let mut row: Value = serde_json::from_str(&event.data).map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
     row["event"] = event.kind.as_str().into();
     match event.kind.as_str() {
-        // A table has nothing to forget: all rows follow.
+        // Table output has no state to reset, and all rows follow.
         "reset" if out == Output::Table => Ok(()),
         kind => show(out, &row, |row| table::change(kind, row)),
     }

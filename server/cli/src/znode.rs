@@ -1,4 +1,4 @@
-//! Znodes as they are typed: read, found, changed, and taken along.
+//! Arguments of `menagerie znodes`.
 
 mod ask;
 mod clear;
@@ -13,21 +13,21 @@ use std::path::PathBuf;
 pub(crate) use ask::run;
 use clap::{Args, Subcommand};
 
-/// Znodes.
+/// Read and change znodes.
 #[derive(Subcommand, Debug)]
 pub enum Znodes {
     /// Show a znode's stat and data.
     Get {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Its path.
+        /// The znode's path.
         path: String,
     },
     /// List a znode's children.
     Ls {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Its path.
+        /// The znode's path.
         #[arg(default_value = "/")]
         path: String,
     },
@@ -35,7 +35,7 @@ pub enum Znodes {
     Find {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// The text, in capitals or not.
+        /// The text to find, case-insensitive.
         text: String,
         /// Where to search.
         #[arg(long, default_value = "/")]
@@ -64,7 +64,8 @@ pub enum Znodes {
         /// The ACL version that you read. Without it, the current one is replaced.
         #[arg(long)]
         version: Option<i64>,
-        /// Change this many znodes: it and everything below it. A wrong number changes nothing and names the right one.
+        /// Apply to the whole subtree, which must have this many znodes, including its root. Otherwise nothing changes, and the error gives
+        /// the actual count.
         #[arg(long)]
         all: Option<u64>,
     },
@@ -78,7 +79,7 @@ pub enum Znodes {
         #[arg(long)]
         version: Option<i64>,
     },
-    /// Limit what may stand at and below a znode. Without limits its quota is removed.
+    /// Set the quota of a subtree. Without limits, remove the quota.
     Quota {
         #[command(flatten)]
         at: At,
@@ -113,7 +114,8 @@ pub enum Znodes {
     Delete {
         #[command(flatten)]
         at: At,
-        /// Delete this many znodes: it and everything below it. A wrong number deletes nothing and names the right one.
+        /// Delete the whole subtree, which must have this many znodes, including its root. Otherwise nothing is deleted, and the error
+        /// gives the actual count.
         #[arg(long)]
         all: Option<u64>,
         /// Delete nothing if a znode was created below it after this zxid, which --dry-run shows.
@@ -140,7 +142,7 @@ pub enum Znodes {
     Changes {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// At and below this path.
+        /// Only list changes at or below this path.
         #[arg(default_value = "/")]
         path: String,
     },
@@ -148,14 +150,14 @@ pub enum Znodes {
     Undo {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Its number, as shown by `changes`.
+        /// The change's number, as shown by `changes`.
         number: i64,
     },
     /// Export a znode and everything below it as JSON lines, or into a folder.
     Export {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Its path.
+        /// The znode's path.
         path: String,
         /// Write a folder for each znode, with its data in the file `%data`.
         #[arg(long, value_name = "FOLDER")]
@@ -170,18 +172,18 @@ pub enum Znodes {
     Import {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// A file of JSON lines, also a backup, a folder, or - for the standard input.
+        /// A JSON lines file, a backup, a folder, or - for standard input.
         from: PathBuf,
         #[command(flatten)]
         how: Importing,
     },
     /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged unless --replace is given.
     Transfer {
-        /// From `cluster/namespace/name`.
+        /// The source ensemble: `cluster/namespace/name`.
         ensemble: String,
-        /// Its path.
+        /// The znode's path.
         path: String,
-        /// To `cluster/namespace/name`.
+        /// The target ensemble: `cluster/namespace/name`.
         to: String,
         #[command(flatten)]
         how: Importing,
@@ -198,21 +200,21 @@ pub enum Znodes {
         /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
         #[arg(long, value_name = "ENTRY")]
         substitute_acl: Vec<String>,
-        /// The reason, kept in the audit.
+        /// The reason, recorded in the audit log.
         #[arg(long, default_value = "")]
         reason: String,
     },
-    /// Show which branches below a znode hold the most.
+    /// Show the largest subtrees below a znode.
     Usage {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// Its path.
+        /// The znode's path.
         #[arg(default_value = "/")]
         path: String,
     },
 }
 
-/// How znodes are imported.
+/// Import options.
 #[derive(Args, Debug)]
 pub struct Importing {
     /// Import to this path instead of the exported one.
@@ -227,22 +229,22 @@ pub struct Importing {
     /// Show what would be done, without doing it.
     #[arg(long)]
     pub dry_run: bool,
-    /// The reason, kept in the audit.
+    /// The reason, recorded in the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
 }
 
-/// Which znode is changed, and why.
+/// The znode to change, and the reason.
 #[derive(Args, Debug)]
 pub struct At {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// Its path.
+    /// The znode's path.
     pub path: String,
-    /// The reason, kept in the audit.
+    /// The reason, recorded in the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
-    /// The znode's name, if a client or an operator relies on it.
+    /// The znode's name. Required if a client or an operator relies on the znode.
     #[arg(long, default_value = "")]
     pub confirm: String,
     /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.
@@ -250,7 +252,7 @@ pub struct At {
     pub czxid: Option<String>,
 }
 
-/// What a znode holds.
+/// The znode's data.
 #[derive(Args, Debug)]
 #[group(multiple = false)]
 pub struct Data {

@@ -9,7 +9,7 @@ pub struct Clock;
 
 impl Clock {
     /// Returns the current time.
-    #[expect(clippy::disallowed_methods, reason = "the one place that may")]
+    #[expect(clippy::disallowed_methods, reason = "the only place that reads the wall clock")]
     pub fn now(self) -> Timestamp {
         Timestamp::from(OffsetDateTime::now_utc())
     }

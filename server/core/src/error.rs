@@ -30,7 +30,7 @@ impl Error {
 
     /// Creates the error for a verb that the actor's role doesn't allow.
     pub fn forbidden(verb: Verb) -> Self {
-        Self::new(AppError::Forbidden { verb }, format!("could not allow {verb:?}"))
+        Self::new(AppError::Forbidden { verb }, format!("permission denied for {verb:?}"))
     }
 
     /// Creates an internal error. The HTTP layer fills in the request ID.

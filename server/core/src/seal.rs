@@ -11,12 +11,12 @@ pub struct Seal(LessSafeKey);
 
 impl std::fmt::Debug for Seal {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Seal")
+        f.write_str("Cipher")
     }
 }
 
 impl Seal {
-    #[expect(clippy::expect_used, reason = "a SHA-256 is as long as such a key")]
+    #[expect(clippy::expect_used, reason = "a SHA-256 digest has the length of an AES-256 key")]
     pub fn of(secret: &SecretString) -> Self {
         let key = Sha256::new().chain_update("menagerie: what others keep\n").chain_update(secret.expose_secret()).finalize();
         Self(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, &key).expect("a key of 32 bytes")))
@@ -51,7 +51,7 @@ mod tests {
         let closed = own.close(&("mei", 3));
         assert_eq!(own.open::<(String, i32)>(&closed), Some(("mei".into(), 3)));
         assert!(other.open::<(String, i32)>(&closed).is_none() && !closed.contains("mei"));
-        assert_ne!(own.close(&("mei", 3)), closed, "the same is closed otherwise each time");
+        assert_ne!(own.close(&("mei", 3)), closed, "each encryption uses a new nonce");
         for at in 0..closed.len() {
             let mut changed = closed.clone().into_bytes();
             changed[at] = if changed[at] == b'A' { b'Q' } else { b'A' };

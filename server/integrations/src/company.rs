@@ -159,7 +159,7 @@ impl Company {
         if let Some(refresh) = refresh
             && !matches!(tokio::time::timeout(REVOKE_TIMEOUT, self.revoke(&refresh)).await, Ok(Ok(())))
         {
-            tracing::warn!("could not revoke a refresh token at the company's sign-in");
+            tracing::warn!("could not revoke a refresh token at the OIDC provider");
         }
         Some(self.seal.close(&Kept { refresh: None, id_token: if id_token.len() > MAX_HINT_BYTES { String::new() } else { id_token } }))
     }

@@ -114,7 +114,7 @@ impl Known {
     fn has_tried(&self, way: Result<Way, NoAccess>) {
         let before = self.fault();
         if let (Err(fault), Some(Ok(_))) = (&way, &self.state.borrow().way) {
-            warn!(cluster.name = self.cluster, error = %fault, "the access has changed and cannot be used: the one of before goes on");
+            warn!(cluster.name = self.cluster, error = %fault, "the changed cluster credentials are unusable; keeping the previous ones");
             return;
         }
         self.state.send_modify(|state| state.way = Some(way));
@@ -126,7 +126,7 @@ impl Known {
     fn tell(&self) {
         match self.fault() {
             Some(fault) => warn!(cluster.name = self.cluster, error = %fault, "no access to the cluster"),
-            None => info!(cluster.name = self.cluster, "access to the cluster again"),
+            None => info!(cluster.name = self.cluster, "access to the cluster restored"),
         }
     }
 }

@@ -24,7 +24,7 @@ impl Cluster {
             Some(only) => Api::namespaced_with(self.client.clone(), only, &resource),
         };
         let found = within("ZookeeperZnodes".into(), api.list(&ListParams::default())).await;
-        let all = found.inspect_err(|error| debug!(%error, "could not read who has a part of the tree")).map(|list| list.items);
+        let all = found.inspect_err(|error| debug!(%error, "could not list ZookeeperZnodes")).map(|list| list.items);
         all.unwrap_or_default().iter().filter(|znode| is_of(znode, namespace, cluster)).filter_map(title).collect()
     }
 }

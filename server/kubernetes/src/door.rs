@@ -54,7 +54,7 @@ pub enum DoorError {
     #[error("no answer to the connection")]
     Silent,
     /// No pod address, no route, or the API server refused the port-forward.
-    #[error("no way to the member: {0}")]
+    #[error("no route to the member: {0}")]
     NoWay(String),
 }
 
@@ -170,7 +170,7 @@ impl Cluster {
 
 fn address(place: &Place) -> Result<SocketAddr, DoorError> {
     let ip = place.ip.as_deref().ok_or_else(|| DoorError::NoWay("the pod has no address".into()))?;
-    let ip: IpAddr = ip.parse().map_err(|_| DoorError::NoWay(format!("`{ip}` is no address")))?;
+    let ip: IpAddr = ip.parse().map_err(|_| DoorError::NoWay(format!("`{ip}` is not an IP address")))?;
     Ok(SocketAddr::new(ip, place.port))
 }
 

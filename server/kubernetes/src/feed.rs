@@ -114,7 +114,7 @@ impl Feed {
     fn heal<K: Resource<DynamicType = ()>>(&self, cluster: &str) {
         let before = std::mem::replace(&mut *self.lock(), Condition { ready: true, forbidden: None, failing_since: None });
         if let Some(since) = before.failing_since {
-            info!(cluster.name = cluster, kind = %K::kind(&()), "watching {} again, not seen since {}", K::plural(&()), since.clock());
+            info!(cluster.name = cluster, kind = %K::kind(&()), "watch of {} recovered; it had been failing since {}", K::plural(&()), since.clock());
         }
     }
 

@@ -194,7 +194,7 @@ impl Owners {
                         changed
                     });
                     if changed {
-                        debug!(cluster.name = watching.cluster, "kinds of operators that the cluster serves: {kinds}");
+                        debug!(cluster.name = watching.cluster, "discovered operator kinds: {kinds}");
                         watching.changes.touch_everything();
                     }
                     ASK_AGAIN

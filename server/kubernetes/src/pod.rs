@@ -46,7 +46,7 @@ pub struct PodSpec {
 
 /// A container's image and mounts.
 #[derive(Clone, Debug, Deserialize)]
-#[serde(from = "WholeContainer")]
+#[serde(from = "RawContainer")]
 pub struct Container {
     pub name: String,
     pub image: Option<String>,
@@ -98,7 +98,7 @@ pub struct VolumeMount {
 }
 
 #[derive(Clone, Debug, Deserialize)]
-#[serde(from = "WholeVolume")]
+#[serde(from = "KubeVolume")]
 pub struct Volume {
     pub name: String,
     pub kind: VolumeKind,

@@ -107,7 +107,7 @@ mod tests {
         assert_eq!(
             found("data-shop-zookeeper-0", &[("app.kubernetes.io/name", "zookeeper"), (INSTANCE, "shop")]),
             None,
-            "a chart's own way"
+            "a chart's naming scheme isn't recognised"
         );
         assert_eq!(found("data-kafka-0", &[("app.kubernetes.io/name", "kafka"), (INSTANCE, "kafka")]), None);
         assert_eq!(found("data-zk", &ours), None);

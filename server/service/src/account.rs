@@ -162,7 +162,7 @@ impl Accounts {
     pub async fn owns_password(&self, cx: &OpContext, password: SecretString) -> Result<bool> {
         let (origin, now) = (counted(&cx.origin), self.clock.now());
         if let Attempt::Slowed { wait_s, .. } = self.store.take_attempt(&cx.actor, &origin, now).await? {
-            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not compare a password so soon after failures"));
+            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not verify a password so soon after failures"));
         }
         let hash = self.store.password_hash(cx.account()).await?;
         let is_right = self.passwords.matches(hash, password).await?;
@@ -178,7 +178,7 @@ impl Accounts {
         let intent = AuditIntent::new(cx, AuditAction::SignOut, now);
         if let Err(error) = self.store.record_audit(&intent, &AuditOutcome::done(now)).await {
             let error = Error::from(error);
-            warn!(request.id = cx.request_id, "signed out without a record: {}", error.chain());
+            warn!(request.id = cx.request_id, "signed out without an audit record: {}", error.chain());
         }
     }
 
@@ -192,7 +192,7 @@ impl Accounts {
         check::password(password.expose_secret())?;
         let hash = self.passwords.hash(password).await?;
         if self.store.ensure_first_admin(&config.name, &hash, self.clock.now()).await? {
-            info!(account.name = config.name, "made the first administrator `{}`", config.name);
+            info!(account.name = config.name, "created the first administrator `{}`", config.name);
         }
         self.refresh().await
     }
@@ -219,7 +219,7 @@ impl Accounts {
         let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }.changing(None, Some(after));
         match self.store.take_first(&secret::hash_of(secret), &hash, &intent).await? {
             true => self.refresh().await,
-            false => Err(Error::new(AppError::TokenRefused, "could not make the first administrator: the link has ended, or there is one")),
+            false => Err(Error::new(AppError::TokenRefused, "could not create the first administrator: link expired or account exists")),
         }
     }
 
@@ -236,7 +236,7 @@ impl Accounts {
     /// Signs in with a secret from [`Self::create_sign_in_secret`].
     pub async fn enter(&self, visitor: &Visitor, secret: &str) -> Result<Person> {
         let is_open = self.door.lock().unwrap_or_else(PoisonError::into_inner).take_if(|known| *known == secret::hash_of(secret)).is_some();
-        let refused = || Error::new(AppError::TokenRefused, "could not let somebody in: that address was used, or never good");
+        let refused = || Error::new(AppError::TokenRefused, "could not sign in: the link is invalid or has been used");
         let first = self.book.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
         let (account, name) = first.filter(|_| is_open).ok_or_else(refused)?;
         let now = self.clock.now();

@@ -191,7 +191,7 @@ fn key(name: &EnsembleName, at: Timestamp) -> String {
 }
 
 fn blocked(obstacle: BackupObstacle) -> Error {
-    Error::new(AppError::BackupBlocked { obstacle }, "could not make or read a backup")
+    Error::new(AppError::BackupBlocked { obstacle }, "could not create or read a backup")
 }
 
 fn state_after(ended: &Result<()>) -> BackupState {

@@ -80,7 +80,7 @@ impl Services {
         if objects.is_empty() {
             return Err(Error::new(
                 AppError::NoObject { object: name.name.clone() },
-                format!("could not {} what there is of `{name}`", deed.key()),
+                format!("could not {} the objects of `{name}`", deed.key()),
             ));
         }
         Ok(ObjectPlan { ensemble: name.clone(), deed, objects })
@@ -148,7 +148,7 @@ fn refused(name: &EnsembleName, error: WriteError) -> Error {
         WriteError::Conflict { .. } => AppError::PlanOutdated,
         WriteError::Owned { .. } | WriteError::Refused { .. } => AppError::KubernetesRefused { said: error.to_string() },
     };
-    Error::new(kind, format!("could not change what there is of `{name}`")).because(error)
+    Error::new(kind, format!("could not change the objects of `{name}`")).because(error)
 }
 
 const fn verb(deed: ObjectDeed) -> Verb {

@@ -74,12 +74,12 @@ mod tests {
         let streams = Streams::default();
         let first = streams.seat(Uuid::nil(), 2).unwrap();
         let second = streams.seat(Uuid::nil(), 2).unwrap();
-        assert!(streams.seat(Uuid::nil(), 2).is_none(), "the account has both of its seats");
+        assert!(streams.seat(Uuid::nil(), 2).is_none(), "the account is at its limit");
         let other = streams.seat(Uuid::max(), 2);
         assert_eq!((other.is_some(), streams.open()), (true, 3));
         drop((first, other));
         assert!(streams.seat(Uuid::nil(), 2).is_some());
         drop(second);
-        assert_eq!(streams.open(), 0, "nothing is remembered of those who have left");
+        assert_eq!(streams.open(), 0, "all permits are released");
     }
 }

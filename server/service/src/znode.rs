@@ -220,9 +220,8 @@ fn first_readable(cx: &OpContext, name: &EnsembleName, asked: &ZnodePath) -> Opt
 
 fn parse(path: &str) -> Result<ZnodePath> {
     let path = ZnodePath::asked(path);
-    ZnodePath::parse_input(path).map_err(|fault| {
-        Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not take the path for one of a znode")
-    })
+    ZnodePath::parse_input(path)
+        .map_err(|fault| Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), fault }, "could not parse the znode path"))
 }
 
 /// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer than a path that users can open.

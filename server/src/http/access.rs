@@ -128,7 +128,7 @@ pub(super) async fn read<T: DeserializeOwned>(request: Request, cx: &OpContext) 
     match Form::<T>::from_request(Request::from_parts(parts.clone(), body), &()).await {
         Ok(Form(form)) => Ok((parts, form)),
         Err(error) => {
-            let error = Error::new(AppError::BadRequest, "could not read a form of access").because(error);
+            let error = Error::new(AppError::BadRequest, "could not read an access form").because(error);
             Err(problem::problem(&problem::log(error, &cx.request_id)))
         }
     }

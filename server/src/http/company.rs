@@ -135,7 +135,7 @@ pub(crate) async fn change_rule(
         "enforce" => services.enforce_group_rule(&cx, &id, true).await,
         "suspend" => services.enforce_group_rule(&cx, &id, false).await,
         "remove" => services.remove_group_rule(&cx, &id).await,
-        _ => Err(Error::new(menagerie_model::error::AppError::NoPage, "could not change a rule so")),
+        _ => Err(Error::new(menagerie_model::error::AppError::NoPage, "could not change a group rule: unknown action")),
     };
     lead(done, &cx, &routes::company(&Default::default()))
 }

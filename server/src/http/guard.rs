@@ -55,7 +55,7 @@ pub(crate) async fn in_time(request: Request, next: Next) -> Response {
 async fn within(limit: Duration, request: Request, next: Next) -> Response {
     let path = request.uri().path().to_owned();
     timeout(limit, next.run(request)).await.unwrap_or_else(|_| {
-        error!(path, "no answer within {limit:?}: a fault of this program");
+        error!(path, "no response within {limit:?}: this is a bug in Menagerie");
         problem(&AppError::Internal { request_id: String::new() })
     })
 }

@@ -10,7 +10,7 @@ use tracing::debug;
 pub fn patient(listener: TcpListener, stalled: Duration) -> TapIo<TcpListener, impl FnMut(&mut TcpStream) + Send + 'static> {
     listener.tap_io(move |connection| {
         if let Err(error) = cut_when_stalled(connection, stalled) {
-            debug!("a connection is not watched: {error}");
+            debug!("could not set the stall timeout of a connection: {error}");
         }
     })
 }

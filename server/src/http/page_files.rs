@@ -48,10 +48,10 @@ pub fn find_scripts(site_root: Option<&Path>) -> Scripts {
         return if has("pkg/parts.js") { Scripts::Split } else { Scripts::Whole };
     };
     match site_root {
-        Some(root) => warn!("site_root has no {missing} ({}): pages work, but do not change by themselves", root.display()),
+        Some(root) => warn!("site_root has no {missing} ({}): pages work, but without live updates", root.display()),
         None => warn!(
-            "this program was built without the page's scripts: pages work, but do not change by themselves. `rustup target add \
-             wasm32-unknown-unknown` before the build puts them in, and `site_root` can name a folder that has them"
+            "Menagerie was built without its browser scripts: pages work, but without live updates. Run `rustup target add \
+             wasm32-unknown-unknown` before building, or set `site_root` to a folder that has them"
         ),
     }
     Scripts::None

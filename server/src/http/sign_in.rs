@@ -100,7 +100,7 @@ async fn begin(accounts: &Accounts, visitor: &Visitor, session: &Session, form: 
 
 /// Stores the user in the session. Changes the session ID to prevent session fixation.
 pub(super) async fn hold(session: &Session, person: Person) -> Result<(), Error> {
-    let failed = |error| Error::new(AppError::CannotRecord, "could not begin a session").because(error);
+    let failed = |error| Error::new(AppError::CannotRecord, "could not start a session").because(error);
     session.cycle_id().await.map_err(failed)?;
     session.insert(PERSON, person).await.map_err(failed)?;
     session.save().await.map_err(failed)

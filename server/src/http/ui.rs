@@ -48,7 +48,7 @@ fn routes() -> (Vec<AxumRouteListing>, Vec<AxumRouteListing>) {
 ///
 /// The list is generated once per process, before any request is served. A page rendered during generation, by any server in the process,
 /// would wait forever for its data.
-#[expect(clippy::disallowed_methods, reason = "this is the one place")]
+#[expect(clippy::disallowed_methods, reason = "the only permitted call site")]
 pub fn addresses() -> &'static [AxumRouteListing] {
     static ADDRESSES: OnceLock<Vec<AxumRouteListing>> = OnceLock::new();
     ADDRESSES.get_or_init(|| {

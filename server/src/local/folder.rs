@@ -18,7 +18,7 @@ pub(super) struct Folder {
 impl Folder {
     /// Opens `~/.local/share/menagerie` or the platform's equivalent. Only one process can have it open.
     pub(super) fn open() -> Result<Self, String> {
-        Self::at(&dirs::data_local_dir().ok_or("there is no home folder to keep anything in")?.join("menagerie"))
+        Self::at(&dirs::data_local_dir().ok_or("could not find a home folder to store data in")?.join("menagerie"))
     }
 
     /// Opens and locks a directory, creating it if needed.
@@ -31,7 +31,7 @@ impl Folder {
             Ok(()) => Ok(Self { path, _held: held }),
             Err(TryLockError::WouldBlock) => {
                 let address = fs::read_to_string(path.join(NOTE)).unwrap_or_default();
-                Err(format!("it runs already: {address}"))
+                Err(format!("already running: {address}"))
             }
             Err(TryLockError::Error(error)) => Err(failed(error)),
         }

@@ -23,8 +23,8 @@ const HIDDEN: [(&str, &str); 5] = [
     ("/usr/local/opt", "bin"),
     ("/Applications/Postgres.app/Contents/Versions", "bin"),
 ];
-const ADVICE: &str = "no Postgres is installed here, and the panel keeps accounts and history in one. `apt install postgresql`, `dnf install postgresql-server` or \
-                      `brew install postgresql` brings it; nothing else has to be set up";
+const ADVICE: &str = "Menagerie needs Postgres to store accounts and history. Install it with `apt install postgresql`, `dnf install postgresql-server` or \
+                      `brew install postgresql`; no further setup is needed";
 
 /// The UID of the `nobody` user, used because Postgres refuses to run as root.
 const NOBODY: u32 = 65_534;
@@ -55,7 +55,7 @@ impl Postgres {
         let programs = programs().or_else(fetched).ok_or(ADVICE)?;
         // Any user who can reach the socket is the superuser.
         let socket = tempfile::Builder::new().prefix("menagerie").permissions(Permissions::from_mode(0o700)).tempdir();
-        let socket = socket.map_err(|error| format!("could not make a folder: {error}"))?;
+        let socket = socket.map_err(|error| format!("could not create a socket folder: {error}"))?;
         let runs_as_nobody = purpose == Purpose::Development && rustix::process::geteuid().is_root();
         let this = Self { programs, data: folder.path().join("postgres"), socket, runs_as_nobody };
         if runs_as_nobody {

@@ -56,7 +56,7 @@ async fn database(config: &Config, store: &Store) -> Vec<Row> {
     let mut rows = vec![Row::of("database", reached)];
     if is_there {
         rows.push(Row::of("schema", schema(store).await));
-        rows.push(Row::of("people", people(config, store).await));
+        rows.push(Row::of("users", people(config, store).await));
     }
     rows
 }
@@ -66,7 +66,7 @@ async fn schema(store: &Store) -> Result<String, String> {
     match store.newest_applied().await.map_err(|error| Error::from(error).chain())? {
         Some(applied) if applied >= newest => Ok(format!("up to date: migration {applied} is the newest")),
         applied => Ok(format!(
-            "{} migrations are missing. They run at the next start, or by `menagerie migrate` as the owner",
+            "{} migrations are missing. They run at the next start, or run `menagerie migrate` as the database owner",
             newest - applied.unwrap_or_default()
         )),
     }
@@ -74,12 +74,12 @@ async fn schema(store: &Store) -> Result<String, String> {
 
 async fn people(config: &Config, store: &Store) -> Result<String, String> {
     if store.newest_applied().await.is_ok_and(|applied| applied.is_some()) && store.has_accounts().await.unwrap_or(true) {
-        return Ok("there are accounts".into());
+        return Ok("accounts exist".into());
     }
     match &config.first_admin {
-        None => Ok("nobody yet: the log of the first start has a link by which the first administrator is made".into()),
+        None => Ok("no users yet: the first start logs a link for creating the first administrator".into()),
         Some(first) => match first.read_password() {
-            Ok(_) => Ok(format!("nobody yet: the first start makes the administrator `{}`", first.name)),
+            Ok(_) => Ok(format!("no users yet: the first start creates the administrator `{}`", first.name)),
             Err(error) => Err(error.to_string()),
         },
     }
@@ -89,16 +89,16 @@ async fn people(config: &Config, store: &Store) -> Result<String, String> {
 async fn company(config: &Config) -> Option<Row> {
     let issuer = &config.oidc.as_ref()?.issuer;
     let found = match Company::of(config, Clock) {
-        Ok(Some(company)) => company.reach().await.map(|()| format!("{issuer} answers")).map_err(|fault| format!("{issuer}: {fault}")),
+        Ok(Some(company)) => company.reach().await.map(|()| format!("{issuer} is reachable")).map_err(|fault| format!("{issuer}: {fault}")),
         Ok(None) => return None,
         Err(error) => Err(error.to_string()),
     };
-    Some(Row::of("company sign-in", found))
+    Some(Row::of("OpenID Connect", found))
 }
 
 async fn prometheus(config: &PrometheusConfig) -> Row {
     let found = match Prometheus(config).refresh(&mut Default::default(), &[]).await {
-        Ok(()) => Ok("it answers".into()),
+        Ok(()) => Ok("reachable".into()),
         Err(error) => Err(Error::internal("check its `url`, `matchers` and `token_file`").because(error).chain()),
     };
     Row::of(format!("Prometheus of {}", config.cluster), found)
@@ -132,24 +132,26 @@ async fn cluster(config: &ClusterConfig) -> Vec<Row> {
         return vec![Row::of(part, Err(format!("no access: {fault}")))];
     }
     if !answered {
-        return vec![Row::of(part, Err(format!("no answer within {} s", PATIENCE.as_secs())))];
+        return vec![Row::of(part, Err(format!("no response within {} s", PATIENCE.as_secs())))];
     }
     let reads = match state.forbidden.as_slice() {
-        [] => Ok("answers, and may be read".into()),
-        missing => Err(format!("answers, but may not be read whole. Bind the role menagerie-read; missing: {}", listed(missing))),
+        [] => Ok("reachable and readable".into()),
+        missing => {
+            Err(format!("reachable, but Menagerie lacks read permissions. Bind the role menagerie-read; missing: {}", listed(missing)))
+        }
     };
     vec![Row::of(part.clone(), reads), Row::of(format!("{part}, changes"), Ok(changes(&cluster).await))]
 }
 
 /// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.
 async fn changes(cluster: &Cluster) -> String {
-    let Some(lacking) = cluster.lacking().await else { return "Kubernetes did not say what is allowed".into() };
+    let Some(lacking) = cluster.lacking().await else { return "Kubernetes did not report the permissions".into() };
     let may = |action: &ActionKind| !needs(*action, DriverKind::StatefulSet).iter().any(|need| lacking.contains(need));
     let (may, may_not): (Vec<ActionKind>, Vec<ActionKind>) = ActionKind::ALL.into_iter().partition(may);
     let names = |actions: &[ActionKind]| actions.iter().map(|action| action.key()).collect::<Vec<_>>().join(", ");
     match (may.as_slice(), may_not.as_slice()) {
         (_, []) => "all are allowed".into(),
-        ([], _) => "none is allowed: ensembles are only shown. The role menagerie-act allows them".into(),
+        ([], _) => "none is allowed: ensembles are read-only. The role menagerie-act allows them".into(),
         (may, may_not) => format!("allowed: {}. Not allowed: {} (role menagerie-act)", names(may), names(may_not)),
     }
 }

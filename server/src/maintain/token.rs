@@ -46,7 +46,7 @@ pub(super) async fn create(store: &Store, new: &NewToken) -> Result<Report> {
     let new = menagerie_store::NewToken { id: Uuid::now_v7(), account, name, secret_hash: made.hash, hint: made.hint, limit, expires_at };
     match change(store, AuditAction::CreateToken, &AccessChange::CreateToken(new), after).await? {
         Changed::Done => Ok(Report::well(made.secret)),
-        _ => Err(refused("it has a token of that name; revoke it first, on the access page or by REST")),
+        _ => Err(refused("the account already has a token of that name; revoke it on the Access page or with the REST API")),
     }
 }
 
@@ -66,8 +66,9 @@ async fn program(store: &Store, name: &str, binding: &Binding) -> Result<Uuid> {
     }
     let programs = store.service_accounts().await?;
     let known = programs.iter().find(|(_, known)| known.eq_ignore_ascii_case(name));
-    let account =
-        known.and_then(|(id, _)| Uuid::parse_str(&id.0).ok()).ok_or_else(|| refused("that is a person's name, or it is disabled"))?;
+    let account = known
+        .and_then(|(id, _)| Uuid::parse_str(&id.0).ok())
+        .ok_or_else(|| refused("that is a user's name, or the account is disabled"))?;
     let bind = AccessChange::Bind { id: Uuid::now_v7(), account, binding: binding.clone() };
     // This has no effect if the binding already exists.
     change(store, AuditAction::BindRole, &bind, after).await?;
@@ -92,5 +93,5 @@ async fn change(store: &Store, action: AuditAction, change: &AccessChange, after
 }
 
 fn refused(why: &str) -> Error {
-    Error::new(AppError::BadRequest, format!("could not make a token: {why}"))
+    Error::new(AppError::BadRequest, format!("could not create a token: {why}"))
 }

@@ -15,6 +15,6 @@ pub(super) fn to_log() {
         let at = info.location().map(ToString::to_string).unwrap_or_default();
         let backtrace = Backtrace::capture();
         let backtrace = (backtrace.status() == BacktraceStatus::Captured).then(|| backtrace.to_string());
-        error!(at, backtrace, panic = said, "a fault of this program");
+        error!(at, backtrace, panic = said, "panicked: this is a bug in Menagerie");
     }));
 }

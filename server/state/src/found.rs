@@ -58,7 +58,7 @@ mod tests {
         let single = groups.iter().find(|group| group.found[0].finding.kind() == "single_member").unwrap();
         assert_eq!(single.found.iter().map(|found| found.can_accept).collect::<Vec<_>>(), [true, false]);
         let down = &groups[0].found[0];
-        assert!(!down.can_accept, "a member that is down is accepted by nobody");
+        assert!(!down.can_accept, "a member_down finding can't be accepted");
         let without = findings(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);
         assert!(without.iter().all(|group| group.found[0].finding.kind() != "single_member"));
     }

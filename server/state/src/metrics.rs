@@ -67,15 +67,15 @@ impl Default for Metrics {
 impl Metrics {
     fn register(&mut self) {
         let registry = &mut self.registry;
-        registry.register("build", "The version that runs.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
-        registry.register("http_requests", "Requests answered.", self.requests.clone());
-        registry.register("http_request_duration_seconds", "Until the answer begins.", self.request_seconds.clone());
-        registry.register("probes_asked", "Questions to members.", self.probes_asked.clone());
-        registry.register("probes_failed", "Questions that got no answer that says how the member is.", self.probes_failed.clone());
-        registry.register("probe_duration_seconds", "From the question to its answer or its failure.", self.probe_seconds.clone());
-        registry.register("operations_begun", "Operations asked for here.", self.operations_begun.clone());
-        registry.register("operations_ended", "Operations that ended here.", self.operations_ended.clone());
-        registry.register("streams_open", "Event streams that are open.", self.streams.clone());
+        registry.register("build", "The running version.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
+        registry.register("http_requests", "HTTP requests handled.", self.requests.clone());
+        registry.register("http_request_duration_seconds", "Time until the response starts.", self.request_seconds.clone());
+        registry.register("probes_asked", "Probes sent to members.", self.probes_asked.clone());
+        registry.register("probes_failed", "Probes that did not return the member's state.", self.probes_failed.clone());
+        registry.register("probe_duration_seconds", "Time until a probe completes or fails.", self.probe_seconds.clone());
+        registry.register("operations_begun", "Operations requested on this replica.", self.operations_begun.clone());
+        registry.register("operations_ended", "Operations that ended on this replica.", self.operations_ended.clone());
+        registry.register("streams_open", "Open event streams.", self.streams.clone());
         self.present.register(registry);
     }
 

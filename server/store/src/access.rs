@@ -112,7 +112,7 @@ pub enum Changed {
 impl Store {
     /// Parses an account's kind, and records the row if that fails.
     fn account_kind(&self, id: Uuid, key: &str) -> Result<AccountKind> {
-        let kind = AccountKind::from_key(key).ok_or_else(|| Error::Unreadable { what: "a kind of account", value: key.to_owned() });
+        let kind = AccountKind::from_key(key).ok_or_else(|| Error::Unreadable { what: "an account kind", value: key.to_owned() });
         self.unreadable.check("account", id, kind)
     }
 }

@@ -39,12 +39,12 @@ impl Store {
     /// administrator.
     pub async fn has_accounts(&self) -> Result<bool> {
         let any = sqlx::query_scalar!(r#"select exists(select 1 from account where password_hash is not null) as "any!""#);
-        ask("look for accounts", any.fetch_one(&self.pool)).await
+        ask("check for accounts", any.fetch_one(&self.pool)).await
     }
 
     /// Creates the first administrator if no account has a password, and returns whether it did. Safe when several replicas start at once.
     pub async fn ensure_first_admin(&self, name: &str, password_hash: &str, now: Timestamp) -> Result<bool> {
-        ask("make the first administrator", async {
+        ask("create the first administrator", async {
             let mut tx = self.begin().await?;
             let is_first = insert_first(&mut tx, name, password_hash, now).await?;
             tx.commit().await?;
@@ -57,13 +57,13 @@ impl Store {
     pub async fn offer_first(&self, secret_hash: &[u8; 32], expires_at: Timestamp) -> Result<()> {
         let offered =
             sqlx::query!("insert into first_link (secret_hash, expires_at) values ($1, $2)", &secret_hash[..], expires_at.to_datetime());
-        ask("offer a link for the first administrator", offered.execute(&self.pool)).await.map(drop)
+        ask("store a setup link for the first administrator", offered.execute(&self.pool)).await.map(drop)
     }
 
     /// Creates the first administrator from a setup link, with an audit entry. Returns false if the link is unknown or expired, or an
     /// administrator already exists.
     pub async fn take_first(&self, secret_hash: &[u8; 32], password_hash: &str, intent: &AuditIntent) -> Result<bool> {
-        ask("make the first administrator by a link", async {
+        ask("create the first administrator from a setup link", async {
             let (mut tx, now) = (self.begin().await?, intent.at);
             let taken = sqlx::query!(
                 "delete from first_link where exists (select from first_link where secret_hash = $1 and expires_at > $2)",
@@ -83,7 +83,7 @@ impl Store {
     /// Updates the accounts' last-seen time. Called once a minute per account, not on every request.
     pub async fn note_seen(&self, ids: &[Uuid], now: Timestamp) -> Result<()> {
         let noted = sqlx::query!("update account set seen_at = greatest(seen_at, $2) where id = any($1)", ids, now.to_datetime());
-        ask("note who was seen", noted.execute(&self.pool)).await.map(drop)
+        ask("record account activity", noted.execute(&self.pool)).await.map(drop)
     }
 }
 

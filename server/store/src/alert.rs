@@ -42,7 +42,7 @@ impl Store {
             &settled,
             &bodies,
         );
-        ask("keep alerts", rows.execute(&self.pool)).await.map(drop)
+        ask("save alerts", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the alerts that are firing, or whose resolution hasn't reached every receiver.
@@ -83,7 +83,7 @@ impl Store {
             i32::try_from(delivery.tries).unwrap_or(i32::MAX),
             json!(delivery).to_string(),
         );
-        ask("keep a delivery", row.execute(&self.pool)).await.map(drop)
+        ask("save a delivery", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Lists the latest deliveries, newest first.

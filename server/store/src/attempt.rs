@@ -46,7 +46,7 @@ impl Store {
 
     /// Clears a name's failures after a successful sign-in, and refunds the origin's attempt.
     pub async fn clear_attempts(&self, name: &str, origin: &str) -> Result<()> {
-        ask("forget failed sign-ins", async {
+        ask("clear failed sign-ins", async {
             let mut tx = self.begin().await?;
             sqlx::query!("delete from sign_in_attempt where kind = 'name' and key_hash = $1", key(name)).execute(&mut *tx).await?;
             sqlx::query!(

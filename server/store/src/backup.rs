@@ -66,7 +66,7 @@ impl Store {
             backup.hidden_digests.cast_signed(),
             backup.is_over_limit,
         );
-        Ok(ask("say how far a backup is", row.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(ask("save a backup's progress", row.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists an ensemble's backups, newest first.
@@ -122,7 +122,7 @@ impl Store {
             at.to_datetime(),
             hidden_digests.cast_signed(),
         );
-        ask("store the check of a backup", row.execute(&self.pool)).await.map(drop)
+        ask("mark a backup as checked", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Records that the next backup was much smaller, which protects this one from retention.
@@ -146,7 +146,7 @@ impl Store {
             name.name,
             at.to_datetime(),
         );
-        ask("forget an old backup", row.execute(&self.pool)).await.map(drop)
+        ask("remove an old backup", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Marks backups and restores as failed if their heartbeat has stopped.

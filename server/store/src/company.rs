@@ -49,7 +49,7 @@ pub struct CompanySession {
 impl Store {
     /// Signs a user in, creating their account the first time, and audits both. For a disabled account, nothing is written.
     pub async fn enter_by_company(&self, who: &Identity, intent: &AuditIntent) -> Result<Known> {
-        ask("let somebody in by the company's sign-in", async {
+        ask("record an OIDC sign-in", async {
             let mut tx = self.begin().await?;
             let known = match find(&mut tx, who).await? {
                 Some(known) => known,
@@ -75,13 +75,13 @@ impl Store {
             sealed,
             renew_at.map(Timestamp::to_datetime),
         );
-        ask("keep a session of the company's sign-in", kept.execute(&self.pool)).await.map(drop)
+        ask("save an OIDC session", kept.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns the encrypted tokens of a web session, if it was created through OIDC.
     pub async fn company_session(&self, key: &[u8; 32]) -> Result<Option<String>> {
         let sealed = sqlx::query_scalar!("select sealed from company_session where id_hash = $1", &key[..]);
-        ask("read a session of the company's sign-in", sealed.fetch_optional(&self.pool)).await
+        ask("read an OIDC session", sealed.fetch_optional(&self.pool)).await
     }
 
     /// Claims a provider's sessions that are due for renewal. They can't be claimed again before `retry_at`.
@@ -95,7 +95,7 @@ impl Store {
             again.to_datetime(),
             PIECE,
         );
-        let taken = ask("take sessions that have to be renewed", taken.fetch_all(&self.pool)).await?;
+        let taken = ask("claim sessions for renewal", taken.fetch_all(&self.pool)).await?;
         let read = taken.into_iter().filter_map(|row| {
             Some(CompanySession {
                 key: row.id_hash.try_into().ok()?,
@@ -115,7 +115,7 @@ impl Store {
             issuer,
             subject,
         );
-        ask("end roles from groups", lapsed.execute(&self.pool)).await.map(drop)
+        ask("expire group roles", lapsed.execute(&self.pool)).await.map(drop)
     }
 
     /// Expires the group roles of all users whom the provider last confirmed before `since`.
@@ -124,13 +124,13 @@ impl Store {
             "update identity set lapsed_at = seen_at where seen_at < $1 and lapsed_at is distinct from seen_at",
             since.to_datetime(),
         );
-        ask("end old roles from groups", lapsed.execute(&self.pool)).await.map(drop)
+        ask("expire stale group roles", lapsed.execute(&self.pool)).await.map(drop)
     }
 
     /// Stores the rotated refresh token of a renewal that failed afterwards.
     pub async fn replace_company_tokens(&self, key: &[u8; 32], sealed: &str) -> Result<()> {
         let kept = sqlx::query!("update company_session set sealed = $2 where id_hash = $1", &key[..], sealed);
-        ask("keep a rotated refresh token", kept.execute(&self.pool)).await.map(drop)
+        ask("save a rotated refresh token", kept.execute(&self.pool)).await.map(drop)
     }
 
     /// Stores the identity and tokens from a successful renewal.
@@ -142,7 +142,7 @@ impl Store {
         now: Timestamp,
         next: Timestamp,
     ) -> Result<()> {
-        ask("keep a renewed session", async {
+        ask("save a renewed session", async {
             let mut tx = self.begin().await?;
             renew(&mut tx, who, now).await?;
             let kept = sqlx::query!(

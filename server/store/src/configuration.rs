@@ -26,14 +26,14 @@ impl Store {
             Json(config) as _,
             config.at.to_datetime(),
         );
-        ask("keep who belongs to an ensemble", kept.execute(&self.pool)).await?;
+        ask("save an ensemble's configuration", kept.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Lists all configurations. Skips those that this release can't read, because the members will report them again.
     pub async fn configurations(&self) -> Result<Vec<Remembered>> {
         let rows = sqlx::query!("select cluster, namespace, ensemble, uid, configuration, read_at from ensemble_configuration");
-        let rows = ask("read who belongs to each ensemble", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read ensemble configurations", rows.fetch_all(&self.pool)).await?;
         let remembered = rows.into_iter().filter_map(|row| {
             let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
             let config: Committed =
@@ -46,7 +46,7 @@ impl Store {
     /// Deletes configurations that are past retention.
     pub async fn sweep_configurations(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from ensemble_configuration where read_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
-        ask("forget who belonged to old ensembles", old.execute(&self.pool)).await?;
+        ask("delete old ensemble configurations", old.execute(&self.pool)).await?;
         Ok(())
     }
 }

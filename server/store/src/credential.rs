@@ -54,7 +54,7 @@ impl Store {
     /// Stores and audits a credential atomically. Replaces one with the same name and scope, including its password.
     pub async fn add_credential(&self, id: Uuid, new: &Sealed, intent: &AuditIntent) -> Result<()> {
         let [cluster, namespace, ensemble] = new.credential.scope.parts();
-        ask("keep a credential", async {
+        ask("save a credential", async {
             let mut tx = self.begin().await?;
             let row = sqlx::query!(
                 "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at,
@@ -99,7 +99,7 @@ impl Store {
 
     /// Removes a credential, with an audit entry. Returns whether it existed.
     pub async fn remove_credential(&self, id: Uuid, intent: &AuditIntent) -> Result<bool> {
-        ask("forget a credential", async {
+        ask("remove a credential", async {
             let mut tx = self.begin().await?;
             let removed = sqlx::query!("delete from zookeeper_credential where id = $1", id).execute(&mut *tx).await?;
             if removed.rows_affected() == 0 {

@@ -19,7 +19,7 @@ pub enum Error {
     #[error("could not connect to Postgres at {place}")]
     Unreached { place: String, source: sqlx::Error },
     /// The connection goes through a pooler in transaction mode.
-    #[error("a pooler in transaction mode stands before Postgres at {place}, and Menagerie needs `pool_mode = session`")]
+    #[error("Postgres at {place} is behind a pooler in transaction mode, but Menagerie needs `pool_mode = session`")]
     Lent { place: String, source: sqlx::Error },
     /// Postgres responded, but the query failed.
     #[error("could not {what}")]

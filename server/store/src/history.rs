@@ -23,11 +23,13 @@ impl Store {
             holder,
             clusters,
         );
-        ask("lease the history", held.fetch_all(&self.pool)).await
+        ask("acquire history leases", held.fetch_all(&self.pool)).await
     }
 
     /// Releases the holder's leases, so that another replica can take over immediately.
     pub async fn release_history(&self, holder: Uuid) -> Result<()> {
-        ask("release the history", sqlx::query!("delete from history_lease where holder = $1", holder).execute(&self.pool)).await.map(drop)
+        ask("release history leases", sqlx::query!("delete from history_lease where holder = $1", holder).execute(&self.pool))
+            .await
+            .map(drop)
     }
 }

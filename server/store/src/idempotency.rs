@@ -55,7 +55,7 @@ impl Store {
             now.plus_ms(-LOST_MS).to_datetime(),
             request_id,
         );
-        if ask("take an idempotency key", taken.execute(&self.pool)).await?.rows_affected() == 1 {
+        if ask("acquire an idempotency key", taken.execute(&self.pool)).await?.rows_affected() == 1 {
             return Ok(Kept::Mine);
         }
         let row = sqlx::query!(
@@ -93,7 +93,7 @@ impl Store {
             answer.location,
             answer.body,
         );
-        ask("keep an answer", kept.execute(&self.pool)).await.map(drop)
+        ask("save a response", kept.execute(&self.pool)).await.map(drop)
     }
 
     /// Releases a key so that the request can be retried, unless it has started an operation.
@@ -104,7 +104,7 @@ impl Store {
             account,
             storable(key, 200)
         );
-        ask("give an idempotency key back", given.execute(&self.pool)).await.map(drop)
+        ask("release an idempotency key", given.execute(&self.pool)).await.map(drop)
     }
 
     /// Deletes expired keys.

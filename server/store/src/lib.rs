@@ -83,7 +83,7 @@ impl Store {
 
     /// Checks that Postgres responds.
     pub async fn ping(&self) -> Result<()> {
-        ask("ask Postgres whether it answers", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
+        ask("ping Postgres", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
         Ok(())
     }
 

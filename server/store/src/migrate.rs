@@ -38,7 +38,7 @@ impl Store {
             Ok(said)
         };
         let answer = tokio::time::timeout(patience, connected).await.unwrap_or_else(|_| {
-            let silence = format!("no answer within {} s", patience.as_secs());
+            let silence = format!("no response within {} s", patience.as_secs());
             Err(sqlx::Error::Io(std::io::Error::new(std::io::ErrorKind::TimedOut, silence)))
         });
         answer.map_err(|source| Error::unreached(place.clone(), source))
@@ -68,7 +68,7 @@ impl Store {
     /// the first migration.
     pub async fn newest_applied(&self) -> Result<Option<i64>> {
         let is_there = ask(
-            "look for the table of migrations",
+            "check for the migrations table",
             sqlx::query_scalar!(r#"select to_regclass('_sqlx_migrations') is not null as "is_there!""#).fetch_one(&self.pool),
         )
         .await?;

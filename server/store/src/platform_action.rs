@@ -27,7 +27,7 @@ impl Store {
             &said,
             now.to_datetime(),
         );
-        ask("keep an action of the platform", kept.execute(&self.pool)).await?;
+        ask("save a platform action", kept.execute(&self.pool)).await?;
         Ok(())
     }
 
@@ -39,7 +39,7 @@ impl Store {
             cluster,
             i64::from(limit),
         );
-        let rows = ask("read the actions of the platform", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read platform actions", rows.fetch_all(&self.pool)).await?;
         let rows = rows.into_iter().map(|row| ActionRow {
             uid: row.uid,
             ensemble: EnsembleName::new(cluster, row.namespace, row.ensemble),
@@ -56,7 +56,7 @@ impl Store {
     /// Deletes actions that are past their retention.
     pub async fn sweep_actions(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from platform_action where seen_at < $1", now.plus_ms(-KEPT_MS).to_datetime());
-        ask("remove old actions of the platform", old.execute(&self.pool)).await?;
+        ask("remove old platform actions", old.execute(&self.pool)).await?;
         Ok(())
     }
 }

@@ -44,7 +44,7 @@ impl Store {
             restore.has_ledgers,
             restore.target_uid,
         );
-        ask("say how far a restore is", row.execute(&self.pool)).await.map(drop)
+        ask("save the progress of a restore", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns, for each target, the number of the last restore that started writing to it, from any source.

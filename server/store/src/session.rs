@@ -81,7 +81,7 @@ impl Store {
             &key[..],
             expires_at.to_datetime()
         );
-        ask("prolong a session", touched.execute(&self.pool)).await.map(drop)
+        ask("extend a session", touched.execute(&self.pool)).await.map(drop)
     }
 
     /// Ends a session.
@@ -116,6 +116,6 @@ impl Store {
     /// Deletes expired sessions and returns their number.
     pub async fn sweep_sessions(&self, now: Timestamp) -> Result<u64> {
         let swept = sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
-        Ok(ask("remove ended sessions", swept.execute(&self.pool)).await?.rows_affected())
+        Ok(ask("remove expired sessions", swept.execute(&self.pool)).await?.rows_affected())
     }
 }

@@ -41,7 +41,7 @@ impl Store {
         (name, uid, path): (&EnsembleName, &str, &ZnodePath),
         undo: Option<&str>,
     ) -> Result<i64> {
-        ask("record a change of a znode", async {
+        ask("record a znode change", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             let row = sqlx::query!(
@@ -66,21 +66,21 @@ impl Store {
     /// Saves undo data that is known only after the change, because the change created znodes.
     pub async fn keep_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
         let row = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
-        ask("keep what undoes a change of a znode", row.execute(&self.pool)).await?;
+        ask("save the undo data of a znode change", row.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Marks a change as partly applied, and saves the undo data for that part.
     pub async fn keep_undo_of_part(&self, number: i64, undo: Option<&str>) -> Result<()> {
         let row = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
-        ask("keep what undoes a part of a change of znodes", row.execute(&self.pool)).await?;
+        ask("save the undo data of a partial znode change", row.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Records that a change was undone by another change.
     pub async fn znode_change_undone(&self, number: i64, by: i64) -> Result<()> {
         let row = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, by);
-        ask("note that a change of a znode was undone", row.execute(&self.pool)).await?;
+        ask("mark a znode change as undone", row.execute(&self.pool)).await?;
         Ok(())
     }
 
@@ -98,7 +98,7 @@ impl Store {
             of.uid,
             of.since.to_datetime(),
         );
-        let row = ask("read how to undo a change of a znode", row.fetch_optional(&self.pool)).await?;
+        let row = ask("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
         row.map(|row| {
             Ok(Undo {
                 path: path(&row.path)?,
@@ -131,7 +131,7 @@ impl Store {
             of.uid,
             of.since.to_datetime(),
         );
-        let rows = ask("read the changes of znodes", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read znode changes", rows.fetch_all(&self.pool)).await?;
         let changed = rows.into_iter().map(|row| {
             let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
@@ -154,7 +154,7 @@ impl Store {
     pub async fn sweep_znode_changes(&self, now: Timestamp) -> Result<()> {
         let old =
             sqlx::query!("update znode_change set undo = null where undo is not null and at < $1", now.plus_ms(-KEPT_MS).to_datetime());
-        ask("forget what old changes of znodes took away", old.execute(&self.pool)).await?;
+        ask("remove the undo data of old znode changes", old.execute(&self.pool)).await?;
         Ok(())
     }
 }

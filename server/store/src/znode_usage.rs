@@ -19,7 +19,7 @@ impl Store {
             usage.at.ms() / DAY_MS,
             serde_json::json!(usage),
         );
-        ask("keep the usage of a tree", row.execute(&self.pool)).await.map(drop)
+        ask("save the usage of a tree", row.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns the most recent measurement before today.
@@ -51,6 +51,6 @@ impl Store {
     /// Deletes measurements that are too old to be used in comparisons.
     pub async fn sweep_usage(&self, now: Timestamp) -> Result<()> {
         let old = sqlx::query!("delete from znode_usage where day < $1", now.ms() / DAY_MS - KEPT_DAYS);
-        ask("forget the usage of past days", old.execute(&self.pool)).await.map(drop)
+        ask("remove old usage measurements", old.execute(&self.pool)).await.map(drop)
     }
 }

@@ -49,7 +49,7 @@ pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Re
         let Some(denial) = denial else { return };
         let request_id = denial.request_id.clone();
         if let Err(error) = services.store.record_refused(&intent(denial, services.clock.now()), "forbidden").await {
-            error!(request.id = request_id, error = %error, "could not record that something was refused");
+            error!(request.id = request_id, error = %error, "could not record a denied request");
         }
     }
 }

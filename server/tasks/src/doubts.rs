@@ -33,7 +33,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                     continue;
                 }
                 let answer = ask(&services, cluster, &doubt).await;
-                debug!(set = doubt.name, namespace = doubt.place.namespace, ?answer, "asked whether it is ZooKeeper");
+                debug!(set = doubt.name, namespace = doubt.place.namespace, ?answer, "probed a workload for ZooKeeper");
                 match answer.or((tries + 1 >= TRIES).then_some(false)) {
                     Some(is_zookeeper) => {
                         tried.remove(&doubt.uid);

@@ -79,7 +79,7 @@ async fn lease(services: &Services, holder: &str) -> Option<Operation> {
         Ok(leased) => leased,
         Err(error) if error.is_away() => None,
         Err(error) => {
-            error!(error = %menagerie_core::error::Error::from(error).chain(), "could not look for operations to carry out");
+            error!(error = %menagerie_core::error::Error::from(error).chain(), "could not lease the next operation");
             None
         }
     }
@@ -90,7 +90,7 @@ async fn lease(services: &Services, holder: &str) -> Option<Operation> {
 /// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
 async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
     let (id, name) = (operation.row.id.clone(), operation.row.ensemble.clone());
-    info!(operation.id = %id, ensemble.name = %name, "carrying out {} of `{name}`", operation.row.action.key());
+    info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());
     let mut run = Run::new(&services, &holder, operation, &stop);
     let halt = tokio::select! {
         biased;
@@ -99,7 +99,7 @@ async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operati
         halt = run.finish() => halt,
     };
     match &halt {
-        Halt::LeaseLost => warn!(operation.id = %id, "lost the lease of operation {id}: nothing more is done here"),
+        Halt::LeaseLost => warn!(operation.id = %id, "lost the lease of operation {id}: this replica stops working on it"),
         halt => info!(operation.id = %id, ensemble.name = %name, "operation {id} {halt}"),
     }
     services.operations_changed();
@@ -108,6 +108,6 @@ async fn carry_out(services: Arc<Services>, holder: Arc<str>, operation: Operati
 fn report(ended: Result<(), tokio::task::JoinError>) {
     if let Err(error) = ended {
         // The lease will expire, and an engine will resume from the recorded steps.
-        error!(error = %error, "an operation's task ended by itself");
+        error!(error = %error, "an operation's task ended unexpectedly");
     }
 }

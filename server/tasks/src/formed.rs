@@ -62,7 +62,7 @@ async fn note(services: &Services, observed: &ObservedEnsemble) {
         return;
     }
     match cluster.mark_formed(name, &observed.uid).await {
-        Ok(()) => info!(ensemble.name = %name, "noted that `{name}` has served: no empty ensemble can take its place"),
-        Err(error) => debug!(ensemble.name = %name, error = %error, "could not note that `{name}` has served"),
+        Ok(()) => info!(ensemble.name = %name, "marked `{name}` as formed: no empty ensemble can take its place"),
+        Err(error) => debug!(ensemble.name = %name, error = %error, "could not mark `{name}` as formed"),
     }
 }

@@ -92,7 +92,7 @@ async fn learn(services: &Services, status: &EnsembleStatus, member: &Member) {
                 memory.last_words = Some((now, words));
             });
         }
-        Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "its log could not be read"),
+        Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "could not read the member's log"),
     }
 }
 

@@ -34,7 +34,7 @@ async fn follow(services: &Services, source: &PrometheusConfig) {
         pause = AGAIN;
         let refreshed = Prometheus(source).refresh(&mut usages, &namespaces).await;
         match (std::mem::replace(&mut was_failing, refreshed.is_err()), refreshed) {
-            (true, Ok(())) => info!(cluster = source.cluster, "Prometheus answers again"),
+            (true, Ok(())) => info!(cluster = source.cluster, "Prometheus is reachable again"),
             (false, Err(error)) => {
                 warn!(cluster = source.cluster, "{}", Error::internal("could not read the usage of pods").because(error).chain())
             }

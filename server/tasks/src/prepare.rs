@@ -39,7 +39,7 @@ async fn offer_first(services: &Services) -> Result<()> {
     if let Some(secret) = services.accounts.offer_first().await? {
         let page = menagerie_routes::login_first(&secret);
         // A warning, so that it shows even with a quiet log level.
-        warn!("nobody has an account yet. Make the first administrator within a day at {}{page}", services.config.address());
+        warn!("no account exists yet. Create the first administrator within a day at {}{page}", services.config.address());
     }
     Ok(())
 }

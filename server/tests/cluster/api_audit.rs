@@ -31,7 +31,7 @@ fn taken(asked: &[Asked]) -> BTreeSet<Permission> {
 }
 
 #[test]
-#[ignore = "reads what all the other tests did: `.ci/run` runs it after them"]
+#[ignore = "reads the audit log of all other tests: `.ci/run` runs it after them"]
 fn the_tests_asked_for_nothing_but_what_the_roles_give() {
     let asked = Asked::all(PANEL);
     let refused: Vec<_> = asked.iter().filter(|asked| asked.refused()).collect();
@@ -39,16 +39,16 @@ fn the_tests_asked_for_nothing_but_what_the_roles_give() {
 
     let (took, given) = (taken(&asked), given_by_all());
     let elsewhere: Vec<_> = took.difference(&given).filter(|permission| !FOR_EVERYBODY.contains(permission)).collect();
-    assert!(elsewhere.is_empty(), "used and not given by the roles: {elsewhere:?}");
+    assert!(elsewhere.is_empty(), "used but not granted by the roles: {elsewhere:?}");
     let others: BTreeSet<_> = asked.iter().filter(|asked| asked.took().is_empty()).map(|asked| asked.address.as_str()).collect();
-    assert_eq!(others, BTreeSet::from(BESIDE_OBJECTS), "asked for beside objects");
+    assert_eq!(others, BTreeSet::from(BESIDE_OBJECTS), "non-resource URLs");
     println!("{} requests, none refused; {} of {} permissions used", asked.len(), given.intersection(&took).count(), given.len());
 }
 
 #[test]
-#[ignore = "reads what all the other tests did, the long ones too: `make test-all` runs it after them"]
+#[ignore = "reads the audit log of all other tests, including long ones: `make test-all` runs it after them"]
 fn the_tests_asked_for_all_that_the_roles_give() {
     let (took, given) = (taken(&Asked::all(PANEL)), given_by_all());
     let unused: Vec<_> = given.difference(&took).filter(|permission| !NOT_ASKED_FOR_HERE.contains(permission)).collect();
-    assert!(unused.is_empty(), "given and never used: {unused:?}");
+    assert!(unused.is_empty(), "granted but never used: {unused:?}");
 }

@@ -47,13 +47,13 @@ async fn a_bundle_becomes_an_ensemble_that_serves_and_writing_it_again_changes_n
     let member = site.place(&again, 0).unwrap().ip.unwrap();
     let copy = reqwest::Client::new().get(format!("http://{member}:8080/commands/snapshot")).header("authorization", "digest any:body");
     let refused = copy.send().await.unwrap().status();
-    assert_eq!(refused, reqwest::StatusCode::SERVICE_UNAVAILABLE, "whoever reaches a member could copy its data");
+    assert_eq!(refused, reqwest::StatusCode::SERVICE_UNAVAILABLE, "any client could download a snapshot");
     let before = site.super_user("zk-new").await.config().await.unwrap();
     assert_eq!(before.voters(), [1, 2, 3]);
 
     // A member that restarts with its volume leaves the configuration unchanged.
     site.cluster.delete_pod(&site.namespace, "zk-new-1", &pods(&again)[1], false).await.unwrap();
-    site.until("another pod", async || (pods(&site.seen_whole("zk-new")?)[1] != pods(&again)[1]).then_some(())).await;
+    site.until("a new pod", async || (pods(&site.seen_whole("zk-new")?)[1] != pods(&again)[1]).then_some(())).await;
     site.serving("zk-new", 3).await;
     assert_eq!(site.super_user("zk-new").await.config().await.unwrap(), before);
     site.remove().await;
@@ -84,7 +84,7 @@ async fn members_join_without_a_vote_and_leave_after_it_was_taken() {
     let version = user.config().await.unwrap().version;
     user.remove_voters(&[3], version).await.unwrap();
     resize(&site, &name.name, 2).await;
-    site.until("the third pod to go", async || (site.seen("zk-grow")?.members.len() == 2).then_some(())).await;
+    site.until("the third pod to be deleted", async || (site.seen("zk-grow")?.members.len() == 2).then_some(())).await;
     let spare: Vec<_> = site.seen("zk-grow").unwrap().spare_volumes.into_iter().map(|spare| spare.volume.claim).collect();
     assert_eq!(spare, ["data-zk-grow-2"]);
 
@@ -110,7 +110,7 @@ async fn a_member_whose_volume_was_lost_is_filled_by_the_others() {
     site.cluster.delete_claim(&site.namespace, &claim, &uid).await.unwrap();
     let pod = seen.members[0].facts.clone().unwrap();
     site.cluster.delete_pod(&site.namespace, "zk-lost-0", &pod.uid, false).await.unwrap();
-    site.until("another pod with another volume", async || {
+    site.until("a new pod with a new volume", async || {
         let member = site.seen("zk-lost")?.members[0].clone();
         let claim_is_new = site.cluster.claim_uid(&site.namespace, &claim).await.ok()?.is_some_and(|now| now != uid);
         (member.facts?.uid != pod.uid && claim_is_new).then_some(())
@@ -119,7 +119,7 @@ async fn a_member_whose_volume_was_lost_is_filled_by_the_others() {
     site.serving("zk-lost", 3).await;
     let config = site.super_user("zk-lost").await.config().await.unwrap();
     assert_eq!(config.voters(), [1, 2, 3]);
-    site.until("it to vote again", async || {
+    site.until("the member to vote again", async || {
         let mode = site.modes("zk-lost").await.first().copied()?;
         matches!(mode, Mode::Follower | Mode::Leader).then_some(())
     })
@@ -138,12 +138,12 @@ async fn one_of_the_first_that_comes_late_has_its_vote() {
         site.cluster.apply_bundle(&name, &spec, false).await.unwrap();
         start_as_before(&site, &format!("{}-start", name.name)).await;
         resize(&site, &name.name, 2).await;
-        site.until("the third to be away", async || (site.seen(&name.name)?.members.len() == 2).then_some(())).await;
+        site.until("the third pod to be deleted", async || (site.seen(&name.name)?.members.len() == 2).then_some(())).await;
         site.serving(&name.name, 2).await;
         site.cluster.mark_formed(&name, &site.seen(&name.name).unwrap().uid).await.unwrap();
         resize(&site, &name.name, 3).await;
         site.serving(&name.name, 3).await;
-        site.until("it to vote", async || {
+        site.until("the member to vote", async || {
             let mode = site.modes(&name.name).await.last().copied()?;
             matches!(mode, Mode::Follower | Mode::Leader).then_some(())
         })
@@ -175,12 +175,12 @@ async fn what_others_made_anew_under_the_name_is_never_noted_as_ours() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-anew");
     let uid = site.cluster.apply_bundle(&name, &spec(1), false).await.unwrap();
-    let seen = site.until("it to be seen", async || site.seen("zk-anew")).await;
+    let seen = site.until("the ensemble to be discovered", async || site.seen("zk-anew")).await;
     assert_eq!((seen.uid.as_str(), seen.formed), (uid.as_str(), Some(false)));
     let refused = site.cluster.mark_formed(&name, "another").await.unwrap_err();
     assert!(matches!(refused, WriteError::Gone { .. }), "{refused:?}");
     site.cluster.mark_formed(&name, &uid).await.unwrap();
-    site.until("the note", async || (site.seen("zk-anew")?.formed == Some(true)).then_some(())).await;
+    site.until("the annotation", async || (site.seen("zk-anew")?.formed == Some(true)).then_some(())).await;
     site.remove().await;
 }
 
@@ -203,7 +203,7 @@ async fn resize(site: &Site, name: &str, members: u16) {
             answer => return answer.unwrap(),
         }
     }
-    panic!("every write met a newer version");
+    panic!("every write conflicted");
 }
 
 async fn znodes(site: &Site, ordinal: usize) -> u64 {

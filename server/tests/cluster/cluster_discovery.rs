@@ -29,17 +29,20 @@ async fn a_hand_written_ensemble_is_found_and_followed() {
     assert_eq!(seen.members[0].volume.as_ref().map(|v| v.phase.as_str()), Some("Bound"));
     assert!(seen.events.iter().any(|event| event.object == "Pod zk-hand-0"), "{:?}", seen.events);
     assert!(seen.evidence.iter().filter(|piece| piece.strong).count() >= 2, "{:?}", seen.evidence);
-    assert!(site.seen("talker").is_none(), "a program that talks to ZooKeeper was taken for it");
+    assert!(site.seen("talker").is_none(), "a ZooKeeper client was mistaken for an ensemble");
     assert_eq!(seen.shared_services, []);
     site.write(TWIN).await;
-    let shared = site.until("a second ensemble of the same label", async || {
+    let shared = site.until("a second ensemble with the same label", async || {
         site.seen("zk-hand").map(|seen| seen.shared_services).filter(|s| !s.is_empty())
     });
     assert_eq!(shared.await, [("zk-hand".to_owned(), "zk-twin".to_owned())]);
 
     let old = seen.members[0].facts.clone().unwrap().uid;
     site.pods().delete("zk-hand-0", &DeleteParams::default().grace_period(0)).await.unwrap();
-    site.until("the loss", async || site.seen("zk-hand").filter(|s| s.members[0].facts.as_ref().is_none_or(|f| f.uid != old))).await;
+    site.until("the old pod to disappear", async || {
+        site.seen("zk-hand").filter(|s| s.members[0].facts.as_ref().is_none_or(|f| f.uid != old))
+    })
+    .await;
     site.remove().await;
 }
 

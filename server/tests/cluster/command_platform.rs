@@ -64,7 +64,7 @@ async fn a_folder_is_checked_and_published_and_what_is_used_stays() {
     let (code, used) = admin.says(&["package", "remove", &before, "--reason", "CHG-70"]).await;
     assert_eq!((code, used.contains("(package_blocked)")), (3, true), "{used}");
     let (code, _) = admin.says(&["package", "remove", &before, "--dry-run"]).await;
-    assert_eq!(code, 3, "what would be refused is no success");
+    assert_eq!(code, 3, "a blocked dry run must fail");
     let (code, plan) = admin.says(&["package", "enable", &before, "--dry-run"]).await;
     let plan = plan.trim().rsplit(' ').next().unwrap().to_owned() + if code == 0 { "" } else { "(failed)" };
     assert_eq!(admin.says(&["package", "enable", &before, "--reason", "CHG-70", "--plan", "0"]).await.0, 5);
@@ -91,7 +91,7 @@ async fn an_operator_is_made_and_removed_from_a_shell() {
     let create = ["operator", "create", &name, "--repository", "saola.local", "--watch", &place.namespace];
     let (code, planned) = admin.says(&[&create[..], &["--dry-run"]].concat()).await;
     assert_eq!((code, planned.contains(": planned") && planned.contains("To confirm exactly this: --plan ")), (0, true), "{planned}");
-    assert_eq!(admin.says(&create).await.0, 3, "a change has a reason");
+    assert_eq!(admin.says(&create).await.0, 3, "a change requires a reason");
     let (code, made) = admin.says(&[&create[..], &["--reason", "CHG-71"]].concat()).await;
     assert_eq!((code, made.trim()), (0, &*format!("create {name}: done")), "{made}");
     let (code, table) = admin.says(&["operator", "list"]).await;

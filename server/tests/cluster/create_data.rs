@@ -92,10 +92,10 @@ async fn data_in_pods_is_warned_of_in_the_plan_and_on_the_page_as_long_as_it_lie
     serves(services, &name).await;
     pods_are_as_typed(&ensemble, "required").await;
     let said = |finding: &Finding| matches!(finding, Finding::Owner { trouble: OwnerTrouble::EphemeralData { .. }, .. });
-    let findings = services.present.board.find(&name).expect("it is known").status.findings.clone();
+    let findings = services.present.board.find(&name).expect("the ensemble has a status").status.findings.clone();
     assert!(findings.iter().any(said), "{findings:?}");
-    assert_eq!(volumes(&ensemble).await, 0, "no volume was made");
+    assert_eq!(volumes(&ensemble).await, 0, "no volume was created");
 
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
 }

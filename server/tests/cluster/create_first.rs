@@ -16,10 +16,10 @@ async fn an_empty_cluster_gets_its_first_ensemble_by_one_click() {
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     panel.sign_in().await;
     let page = panel.get("/").await.text().await.unwrap();
-    assert!(page.contains(r#"name="first" value="yes""#), "the empty page offers none");
+    assert!(page.contains(r#"name="first" value="yes""#), "the empty page does not offer a first ensemble");
     let answer = panel.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await;
     let operation = TestPanel::leads_to(&answer);
-    let id = operation.strip_prefix("/operations/").unwrap_or_else(|| panic!("it led to {operation}"));
+    let id = operation.strip_prefix("/operations/").unwrap_or_else(|| panic!("redirected to {operation}"));
     let name = EnsembleName::new("test", &ensemble.namespace, "zookeeper");
     serves(&panel.panel.services, &name).await;
     let ended = ended(&panel.panel.services, &menagerie_model::OperationId(id.into()), 120).await;

@@ -97,7 +97,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::OpenSaola))
     };
-    until("the platform's package and operator are on offer (end2end/stand-in/saola.sh up, operator)", 30, offered).await;
+    until("OpenSaola's package and operator are offered (end2end/stand-in/saola.sh up, operator)", 30, offered).await;
 
     let misread = CreateForm { name: "1e3".into(), ..form.clone() };
     let fault = CreateFault { field: Field::Name, fault: FieldFault::NotText { value: "1e3".into() } };
@@ -105,10 +105,10 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
 
     let page = services.get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.faults, []);
-    let plan = page.plan.expect("a review");
+    let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("Middleware {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("nothing speaks against it");
+    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 240).await);
 }
 
@@ -134,7 +134,7 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
     has_a_password_of_its_own(&ensemble).await;
     pods_are_as_typed(&ensemble, "preferred").await;
     let here: Vec<_> = services.present.board.statuses().into_iter().filter(|status| status.name.namespace == name.namespace).collect();
-    assert_eq!(here.len(), 1, "it is shown once");
+    assert_eq!(here.len(), 1, "the ensemble is listed once");
     assert_eq!((here[0].driver, here[0].layout), (DriverKind::OpenSaola, Layout::Operator));
     let kinds: Vec<_> = here[0].chain.iter().map(|layer| layer.kind.as_str()).collect();
     assert_eq!(kinds, ["Middleware", "ZookeeperCluster", "StatefulSet"]);
@@ -150,12 +150,12 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
     a_pod_template_goes_down_the_chain(services, &ensemble).await;
 
     let before = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
     let operation = ended(services, &id, 240).await;
     succeeded(&operation);
     let restarts: Vec<_> = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. })).collect();
     assert!(matches!(restarts.last().unwrap().step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     until("every member has the new settings", 20, async || waiting_for_settings(services, &ensemble) == 0).await;
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 
@@ -163,13 +163,13 @@ async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware
     an_update_that_cannot_be_made_is_named_and_taken_back(services, &ensemble).await;
     let (old, new) = it_is_given_the_package_that_is_enabled(&panel, &ensemble).await;
 
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
     assert!(middlewares(&ensemble).get_opt("zk").await.unwrap().is_none() && ensemble.pod_uids().await.is_empty());
     assert_eq!(
         ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(),
         5,
-        "volumes stay, also those of the two that went before"
+        "all volumes are retained, including those of the two removed members"
     );
     for (package, deed) in [(&old, PackageDeed::Enable), (&new, PackageDeed::Remove)] {
         let confirmed = Confirmed { reason: "as it was", seen: None, typed: None };
@@ -183,7 +183,7 @@ async fn it_is_given_the_package_that_is_enabled(panel: &TestPanel, ensemble: &T
     let services = &panel.panel.services;
     let (name, before) = (ensemble.name(), ensemble.pod_uids().await);
     let archive = tar_gz(&example("1.3.1-8.0.1"));
-    let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("it is clean");
+    let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
     assert_eq!(settled, Settled::Done);
     let plan = services.plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.to.as_str(), plan.obstacle.clone()), (check.name.as_str(), None));
@@ -220,12 +220,12 @@ async fn a_pod_template_goes_down_the_chain(services: &Services, ensemble: &Test
     let id = operation_pod_template::asked(services, &name, &form).await;
     let operation = ended(services, &id, 240).await;
     succeeded(&operation);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     for pod in operation_pod_template::pods(ensemble).await {
         let (pod, container) = operation_pod_template::server(&pod);
         assert_eq!(container["resources"]["requests"]["cpu"], json!("25m"));
         let (labels, annotations) = (&pod["metadata"]["labels"], &pod["metadata"]["annotations"]);
-        assert_eq!((&labels["team"], &labels["middleware"]), (&json!("payments"), &json!("zookeeper")), "what the package says stays");
+        assert_eq!((&labels["team"], &labels["middleware"]), (&json!("payments"), &json!("zookeeper")), "the package's labels remain");
         assert_eq!(annotations["example.org/note"], json!("true"));
     }
     let stays = services.plan_pod_template(&admin(), &name, &wanted(&[(PodKey::Labels, "")])).await.unwrap_err();
@@ -256,11 +256,11 @@ async fn settings_go_down_the_chain(services: &Services, ensemble: &TestEnsemble
     let middleware = middlewares(ensemble).get("zk").await.unwrap();
     let config = middleware.data.pointer("/spec/parameters/config").unwrap();
     assert_eq!((&config["syncLimit"], &config["autoPurgePurgeInterval"]), (&json!(12), &json!(24)));
-    until("the old values are told", 20, async || waiting_for_settings(services, ensemble) == 3).await;
+    until("the settings are reported as pending", 20, async || waiting_for_settings(services, ensemble) == 3).await;
 }
 
 fn waiting_for_settings(services: &Services, ensemble: &TestEnsemble) -> u16 {
-    let status = services.present.board.find(&ensemble.name()).expect("it is known").status;
+    let status = services.present.board.find(&ensemble.name()).expect("the ensemble has a status").status;
     let waiting = |finding: &Finding| if let Finding::SettingsWait { waiting, .. } = finding { Some(*waiting) } else { None };
     status.findings.iter().find_map(waiting).unwrap_or_default()
 }
@@ -270,7 +270,7 @@ fn waiting_for_settings(services: &Services, ensemble: &TestEnsemble) -> u16 {
 async fn an_update_that_cannot_be_made_is_named_and_taken_back(services: &Arc<Services>, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let named = || {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
         let is_stuck = |finding: &Finding| match finding {
             Finding::Owner { trouble: OwnerTrouble::UpdateStuck { version, .. }, .. } => version == "7.7.7",
             _ => false,
@@ -278,11 +278,14 @@ async fn an_update_that_cannot_be_made_is_named_and_taken_back(services: &Arc<Se
         (status.findings.iter().any(is_stuck), status.quorum.serving)
     };
     annotate(ensemble, json!({"middleware.cn/update": "7.7.7"})).await;
-    until("the update that hangs is named", 40, async || named() == (true, 3)).await;
+    until("the stuck update is reported", 40, async || named() == (true, 3)).await;
     assert_eq!(middlewares(ensemble).get("zk").await.unwrap().data["status"]["state"], "Unavailable", "as with the real OpenSaola");
     let plan = services.plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.asked.as_deref(), plan.obstacle.clone()), (Some("7.7.7"), None));
     let back = ConfirmedUpdate { takes_back: true, reason: "a mistake", seen: Some(&plan.seen) };
     assert_eq!(services.update_package(&admin(), &name, back).await.unwrap(), Settled::Done);
-    until("it is well again", 20, async || services.present.board.find(&name).is_some_and(|row| row.status.health == Health::Serves)).await;
+    until("the ensemble is healthy again", 20, async || {
+        services.present.board.find(&name).is_some_and(|row| row.status.health == Health::Serves)
+    })
+    .await;
 }

@@ -90,13 +90,13 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Pravega))
     };
-    until("the operator's kind is on offer", 30, offered).await;
+    until("the driver is offered", 30, offered).await;
     let page = services.get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.faults, []);
-    let plan = page.plan.expect("a review");
+    let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("nothing speaks against it");
+    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 240).await);
 }
 
@@ -109,11 +109,11 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
 
     create(services, &ensemble).await;
     serves(services, &name).await;
-    let status = services.present.board.find(&name).expect("it is known").status;
+    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
     assert_eq!((status.driver, status.layout), (DriverKind::Pravega, Layout::Operator));
     let kinds: Vec<_> = status.chain.iter().map(|layer| layer.kind.as_str()).collect();
     assert_eq!(kinds, ["ZookeeperCluster", "StatefulSet"]);
-    let whole = services.get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("it is read whole");
+    let whole = services.get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("the manifest");
     assert!(whole.yaml.contains("kind: ZookeeperCluster"), "{}", whole.yaml);
     let writer = Writer::start(&ensemble.client_address().await).await;
 
@@ -122,12 +122,12 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
     what_is_left_is_shown(&panel, &ensemble).await;
 
     let before = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
     let operation = ended(services, &id, 240).await;
     succeeded(&operation);
     let restarts: Vec<_> = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. })).collect();
     assert!(matches!(restarts.last().unwrap().step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     assert!(operation.elections <= 2, "{}", story(&operation));
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
     writer.assert_undisturbed();
@@ -154,7 +154,7 @@ async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_ow
     the_operator_replaces_the_pods_for_another_template(services, &ensemble).await;
 
     // The reclaim policy retains the volumes, so the operation deletes them after the `ZookeeperCluster`.
-    let id = ask(services, &name, Intent::Delete { volumes: true }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: true }).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
     assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 0, "no volume is left");
     assert_eq!(ensemble.pod_uids().await, [""; 0]);
@@ -199,7 +199,7 @@ async fn the_operator_replaces_the_pods_for_another_template(services: &Services
     ]);
     let operation = changed(&form).await;
     succeeded(&operation);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one: {}", story(&operation));
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced: {}", story(&operation));
     for pod in operation_pod_template::pods(ensemble).await {
         let (pod, container) = operation_pod_template::server(&pod);
         let heap = json!({"name": "ZK_SERVER_HEAP", "value": "104"});
@@ -233,7 +233,7 @@ async fn a_member_that_ends_again_and_again_is_reached_by_the_template_that_shal
     let bad = json!({"spec": {"containers": [{"name": "zookeeper", "image": "127.0.0.1:1/zookeeper:no-such"}]}});
     ensemble.pods().patch("zk-0", &PatchParams::default(), &Patch::Strategic(bad)).await.expect("its pod is changed");
     let is_out = async || services.present.board.find(&name).is_some_and(|row| row.status.quorum.serving == 2);
-    until("the member is out", 60, is_out).await;
+    until("the member is down", 60, is_out).await;
 
     let form = wanted(&[(PodKey::HeapMb, "104")]);
     let id = operation_pod_template::asked(services, &name, &form).await;
@@ -258,10 +258,10 @@ async fn an_image_that_cannot_be_pulled_is_named_and_nothing_is_begun_on_top_of_
     };
     until("the upgrade is seen", 30, async || blocked(&Intent::RESTART).await && blocked(&Intent::Scale { to: 5 }).await).await;
     let named = async || {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
         status.findings.iter().any(|finding| matches!(finding, Finding::ImageGone { .. }))
     };
-    until("the pod that waits for its image is named", 60, named).await;
+    until("the missing image is reported", 60, named).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -274,14 +274,14 @@ async fn pravegas_operator_is_told_the_tag_and_watched_by_its_pods() {
     serves(services, &name).await;
     let to = |version: &str| Intent::Upgrade { version: version.into(), image: String::new() };
 
-    let id = ask(services, &name, to("3.9.4")).await.expect("nothing speaks against it");
+    let id = ask(services, &name, to("3.9.4")).await.expect("the request is accepted");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
-    let status = services.present.board.find(&name).expect("it is known").status;
+    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
     let answered: Vec<_> = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone())).collect();
     assert_eq!(answered, ["3.9.4"; 3], "{}", story(&operation));
 
-    let id = ask(services, &name, to(NOWHERE)).await.expect("it is only warned of");
+    let id = ask(services, &name, to(NOWHERE)).await.expect("the plan has only warnings");
     let operation = ended(services, &id, 180).await;
     assert_eq!(operation.row.state, OperationState::Failed, "{}", story(&operation));
     let named =
@@ -304,7 +304,7 @@ async fn given_up(ensemble: &TestEnsemble) {
 }
 
 fn trouble(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) -> bool) -> bool {
-    let status = services.present.board.find(name).expect("it is known").status;
+    let status = services.present.board.find(name).expect("the ensemble has a status").status;
     status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if is_it(trouble)))
 }
 
@@ -321,10 +321,10 @@ async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could
     let before = ensemble.pod_uids().await;
 
     patch(&ensemble, json!({"spec": {"image": {"tag": "no-such"}}})).await;
-    until("an upgrade that cannot go on can be taken back", 90, async || obstacle().await.is_none()).await;
+    until("the stuck upgrade can be rolled back", 90, async || obstacle().await.is_none()).await;
     given_up(&ensemble).await;
     let failed = |trouble: &OwnerTrouble| matches!(trouble, OwnerTrouble::UpgradeFailed { .. });
-    until("it is named", 20, async || trouble(services, &name, failed)).await;
+    until("the failed upgrade is reported", 20, async || trouble(services, &name, failed)).await;
     // Restoring the tag, which a user would try first, has no effect because the operator has stopped reconciling.
     patch(&ensemble, json!({"spec": {"image": {"tag": "3.8.6"}}})).await;
     tokio::time::sleep(Duration::from_secs(35)).await;
@@ -332,11 +332,11 @@ async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could
     assert_eq!(template.as_deref(), Some("docker.io/local/pravega-zookeeper:no-such"));
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = ask(services, &name, Intent::Repair).await.expect("it is only warned of");
+    let id = ask(services, &name, Intent::Repair).await.expect("the plan has only warnings");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
     let after = ensemble.pod_uids().await;
-    assert_eq!((&after[..2], after.len()), (&before[..2], 3), "those that serve were not touched\n{}", story(&operation));
+    assert_eq!((&after[..2], after.len()), (&before[..2], 3), "serving members were not touched\n{}", story(&operation));
     let cluster = clusters(&ensemble).get("zk").await.expect("the operator's object");
     let status = |kind: &str| {
         let conditions = cluster.data["status"]["conditions"].as_array().unwrap();
@@ -355,7 +355,7 @@ async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could
 /// Checks that a deletion finishes after the policy changes from `Delete` to `Retain`. The operator leaves its finalizer in place but
 /// ignores it from then on.
 async fn volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(services: &Services, ensemble: &TestEnsemble) {
-    let finalizers = async || clusters(ensemble).get("zk").await.expect("its object").metadata.finalizers.unwrap_or_default();
+    let finalizers = async || clusters(ensemble).get("zk").await.expect("the ZookeeperCluster").metadata.finalizers.unwrap_or_default();
     let policy = |policy: &str| json!({"spec": {"persistence": {"reclaimPolicy": policy}}});
     patch(ensemble, policy("Delete")).await;
     until("the operator sets its finalizer", 60, async || finalizers().await == ["cleanUpZookeeperPVC"]).await;
@@ -366,8 +366,8 @@ async fn volumes_that_were_to_go_and_shall_stay_keep_no_deletion_from_ending(ser
         let plan = services.plan(&admin(), &name, &delete).await.unwrap();
         plan.obstacle().is_none() && plan.steps.iter().any(|planned| matches!(planned.step, Step::RemoveFinalizer { .. }))
     };
-    until("the plan removes it", 20, seen).await;
-    let id = ask(services, &name, delete.clone()).await.expect("nothing speaks against it");
+    until("the plan removes the finalizer", 20, seen).await;
+    let id = ask(services, &name, delete.clone()).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
-    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "volumes stay");
+    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
 }

@@ -41,7 +41,7 @@ async fn made_by_hand(ensemble: &TestEnsemble, members: u16) {
         },
     }))
     .expect("an object");
-    clusters(ensemble).create(&PostParams::default(), &object).await.expect("it is made");
+    clusters(ensemble).create(&PostParams::default(), &object).await.expect("the object is created");
 }
 
 /// Opens a session on this member only.
@@ -65,8 +65,8 @@ async fn a_vote_that_a_killed_member_left_behind_is_taken_and_the_scale_goes_on(
         let plan = services.plan(&admin(), &name, &Intent::Scale { to: 3 }).await.expect("a plan");
         plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::StopsTooSoon { seconds: 30, .. }))
     };
-    until("the plan says that a member has too little time", 60, told).await;
-    let id = ask(services, &name, Intent::Scale { to: 3 }).await.expect("it is only warned of");
+    until("the plan warns about the short grace period", 60, told).await;
+    let id = ask(services, &name, Intent::Scale { to: 3 }).await.expect("the plan has only warnings");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
     println!("{}", story(&operation));

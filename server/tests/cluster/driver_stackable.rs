@@ -62,7 +62,7 @@ fn clusters(ensemble: &TestEnsemble) -> Api<DynamicObject> {
 }
 
 async fn spec(ensemble: &TestEnsemble) -> Value {
-    clusters(ensemble).get("zk").await.expect("its object").data["spec"].take()
+    clusters(ensemble).get("zk").await.expect("the ZookeeperCluster").data["spec"].take()
 }
 
 /// Force-applies every object in a YAML stream.
@@ -83,7 +83,7 @@ async fn applied(ensemble: &TestEnsemble, text: &str) {
 
 /// Creates the objects and status that the operator would create for the `ZookeeperCluster`.
 async fn acted_on(ensemble: &TestEnsemble) {
-    let uid = clusters(ensemble).get("zk").await.expect("its object").metadata.uid.expect("its uid");
+    let uid = clusters(ensemble).get("zk").await.expect("the ZookeeperCluster").metadata.uid.expect("its uid");
     let filled = [("@NAMESPACE@", ensemble.namespace.as_str()), ("@NAME@", "zk"), ("@VERSION@", "3.9.4"), ("@UID@", uid.as_str())];
     let text = filled.iter().fold(OBJECTS.to_owned(), |text, (mark, value)| text.replace(mark, value));
     applied(ensemble, &text).await;
@@ -100,7 +100,9 @@ async fn acted_on(ensemble: &TestEnsemble) {
 /// Scales the StatefulSet, as the operator would on a stop or a start.
 async fn numbered(ensemble: &TestEnsemble, replicas: i32) {
     let sets: Api<StatefulSet> = ensemble.stateful_sets();
-    sets.patch(SET, &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}}))).await.expect("the number");
+    sets.patch(SET, &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}})))
+        .await
+        .expect("the StatefulSet is scaled");
 }
 
 async fn create(services: &Services, ensemble: &TestEnsemble) {
@@ -109,24 +111,24 @@ async fn create(services: &Services, ensemble: &TestEnsemble) {
         let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Stackable))
     };
-    until("the operator's kind is on offer", 90, offered).await;
+    until("the driver is offered", 90, offered).await;
     let page = services.get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.faults, []);
-    let plan = page.plan.expect("a review");
+    let plan = page.plan.expect("a plan");
     assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("nothing speaks against it");
+    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the request is accepted");
 
     let named = async || {
         let status = services.present.board.find(&name).map(|row| row.status);
         let missing = |finding: &Finding| matches!(finding, Finding::Owner { trouble: OwnerTrouble::NoStatefulSet { .. }, .. });
         status.is_some_and(|status| status.findings.iter().any(missing))
     };
-    until("that nobody acts on it is said", 40, named).await;
+    until("the missing StatefulSet is reported", 40, named).await;
     let vain =
         async || read(services, &id).await.steps.iter().flat_map(|step| &step.checks).any(|check| check.condition == Condition::OwnerActs);
-    until("the operation says so, too", 10, vain).await;
+    until("the operation reports the inactive operator", 10, vain).await;
     let group = json!({"replicas": 3, "config": {"resources": {
         "cpu": {"min": "20m", "max": "1"}, "memory": {"limit": "384Mi"}, "storage": {"data": {"capacity": "1Gi"}},
     }}});
@@ -145,11 +147,11 @@ async fn the_role_group_is_told_and_the_pods_are_read(services: &Services, ensem
     let form = wanted(&[(PodKey::Memory, "0.4Gi"), (PodKey::Labels, "team=orders"), (PodKey::Tolerations, "dedicated=zk:NoSchedule")]);
     let id = operation_pod_template::asked(services, &name, &form).await;
     let told = async || spec(ensemble).await["servers"]["roleGroups"]["default"].clone();
-    until("the operator is told", 30, async || told().await["config"]["resources"]["memory"]["limit"] == json!("409Mi")).await;
+    until("the role group is updated", 30, async || told().await["config"]["resources"]["memory"]["limit"] == json!("409Mi")).await;
     let overrides = told().await["podOverrides"].clone();
     let tolerates = json!({"operator": "Equal", "key": "dedicated", "value": "zk", "effect": "NoSchedule"});
     assert_eq!(overrides, json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [tolerates]}}));
-    assert!(read(services, &id).await.row.state.open(), "no pod has it yet");
+    assert!(read(services, &id).await.row.state.open(), "no pod has the new template yet");
     let container = json!({"name": "zookeeper", "resources": {"requests": {"memory": "409Mi"}, "limits": {"memory": "409Mi"}}});
     let template = json!({"metadata": {"labels": {"team": "orders"}}, "spec": {"tolerations": [tolerates], "containers": [container]}});
     let patch = Patch::Strategic(json!({"spec": {"updateStrategy": {"type": "RollingUpdate"}, "template": template}}));
@@ -178,42 +180,42 @@ async fn stackables_object_is_made_stopped_started_and_deleted_and_its_operator_
     // A member is added outside Menagerie while no operator is running.
     let members = async |replicas: u16| {
         let patch = Patch::Merge(json!({"spec": {"servers": {"roleGroups": {"default": {"replicas": replicas}}}}}));
-        clusters(&ensemble).patch("zk", &PatchParams::default(), &patch).await.expect("its number");
+        clusters(&ensemble).patch("zk", &PatchParams::default(), &patch).await.expect("the replica count is patched");
     };
     members(4).await;
     let change = UnheededChange::Members { declared: 4, wanted: 3 };
     let idle = OwnerTrouble::NobodyActs { object: "ZookeeperCluster zk".into(), change };
     let named = async || {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
         status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if *trouble == idle))
     };
-    until("nobody acting is named", 80, named).await;
+    until("the inactive operator is reported", 80, named).await;
     members(3).await;
     serves(services, &name).await;
 
     // Kubernetes rolls the StatefulSet of the only role group. The `ZookeeperCluster` is unchanged.
     let (pods, declared) = (ensemble.pod_uids().await, spec(&ensemble).await);
-    let id = ask(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("it is only warned of");
+    let id = ask(services, &name, Intent::Restart { by: RestartBy::Owner }).await.expect("the plan has only warnings");
     succeeded(&ended(services, &id, 240).await);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !pods.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !pods.contains(uid)), "every pod was replaced");
     assert_eq!(spec(&ensemble).await, declared);
 
     let before = the_role_group_is_told_and_the_pods_are_read(services, &ensemble).await;
 
-    let id = ask(services, &name, Intent::Stop).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Stop).await.expect("the request is accepted");
     let says = async |stopped: bool| spec(&ensemble).await["clusterOperation"]["stopped"] == json!(stopped);
-    until("the operator is told to stop", 20, async || says(true).await).await;
+    until("the stopped flag is set", 20, async || says(true).await).await;
     let mut told = spec(&ensemble).await;
     told["clusterOperation"]["stopped"] = json!(false);
-    assert_eq!(told, before, "one word is written and nothing else");
+    assert_eq!(told, before, "only the stopped flag changes");
     numbered(&ensemble, 0).await;
     succeeded(&ended(services, &id, 60).await);
-    let status = services.present.board.find(&name).expect("it is known").status;
+    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
     assert_eq!((status.health, status.members.len()), (Health::Stopped, 3), "{:?}", status.findings);
     assert!(matches!(status.findings[..], [Finding::Stopped { members: 3, .. }]), "{:?}", status.findings);
 
-    let id = ask(services, &name, Intent::Start).await.expect("nothing speaks against it");
-    until("the operator is told to start", 20, async || says(false).await).await;
+    let id = ask(services, &name, Intent::Start).await.expect("the request is accepted");
+    until("the stopped flag is cleared", 20, async || says(false).await).await;
     numbered(&ensemble, 3).await;
     succeeded(&ended(services, &id, 120).await);
     assert_eq!(spec(&ensemble).await, before);
@@ -223,11 +225,11 @@ async fn stackables_object_is_made_stopped_started_and_deleted_and_its_operator_
     let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.expect("a plan");
     let lost = GuardFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] };
     assert!(plan.guards.iter().any(|guard| guard.fact == lost), "{:?}", plan.guards);
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
     let claims = ensemble.claims().list(&ListParams::default()).await.expect("the claims").items;
-    assert_eq!(claims.len(), 3, "volumes stay");
+    assert_eq!(claims.len(), 3, "the volumes are retained");
     let taken = [CreateFault { field: Field::Name, fault: FieldFault::Taken { by: format!("PersistentVolumeClaim data-{SET}-0") } }];
     let by_a_volume = async || services.get_create(&admin(), form(&ensemble)).await.unwrap().faults == taken;
-    until("its volumes keep the name from being taken again", 10, by_a_volume).await;
+    until("the retained volumes block the name", 10, by_a_volume).await;
 }

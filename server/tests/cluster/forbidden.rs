@@ -27,7 +27,7 @@ async fn a_panel_of_one_namespace_needs_rights_there_alone() {
     let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;
     let services = &panel.panel.services;
     serves(services, &name).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
     succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
 

@@ -24,7 +24,7 @@ async fn first_administrator(namespace: &str) {
     let person = Client::builder().redirect(Policy::none()).build().unwrap();
     let form = [("first", secret.as_str()), ("name", "mei"), ("password", PASSWORD)];
     let mut signed_in = None;
-    until("the new Postgres answers in time", 3, async || {
+    until("the new Postgres responds in time", 3, async || {
         let answer = person.post(format!("{}/login", door.url)).header("sec-fetch-site", "same-origin").form(&form).send().await.unwrap();
         !signed_in.insert(answer).headers()["location"].to_str().unwrap().contains("cannot_record")
     })
@@ -34,7 +34,7 @@ async fn first_administrator(namespace: &str) {
     // Browsers send a secure cookie to localhost even without TLS, but this client doesn't.
     let cookie = signed_in.headers()["set-cookie"].to_str().unwrap().split(';').next().unwrap().to_owned();
     let fleet = person.get(&door.url).header("cookie", cookie).send().await.unwrap();
-    assert_eq!(fleet.status(), 200, "she sees the fleet");
+    assert_eq!(fleet.status(), 200, "the administrator sees the fleet");
 }
 
 /// Sends a request every 50 ms, each on a new connection, like API clients of a load balancer. Returns the first failure.
@@ -69,14 +69,14 @@ async fn the_chart_installs_a_panel_that_is_rolled_under_a_running_operation_wit
     let url = format!("http://{address}");
     let ci = Program::with(&url, token.trim());
     let path = format!("/ensembles/test/{namespace}/zk");
-    until("it serves", 120, async || ci.get(&path).await.1["health"] == "serves").await;
+    until("the ensemble is healthy", 120, async || ci.get(&path).await.1["health"] == "serves").await;
 
     let asking = tokio::spawn(ask_on(url.clone(), token.trim().to_owned(), path.clone()));
     let shell = Shell::new(&url, token.trim());
     let restart = shell.follow(&["restart", &format!("test/{namespace}/zk"), "--reason", "a test wants it", "--wait"]);
-    until("it has begun", 60, async || !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()).await;
+    until("the restart has started", 60, async || !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()).await;
     install("upgrade", VERSIONS[1]);
-    assert_eq!(restart.ended().await, 0, "the operation went on under the next version");
+    assert_eq!(restart.ended().await, 0, "the operation continued after the upgrade");
     assert!(!asking.is_finished(), "{:?}", asking.await);
     asking.abort();
     without_helm(&ensemble).await;

@@ -24,11 +24,11 @@ use crate::support::{
 
 /// Deletes the ensemble, and waits until the create form reports its retained volumes for that name.
 async fn left_by_deletion(services: &Services, ensemble: &TestEnsemble, form: &CreateForm, volumes: u16) {
-    let id = ask(services, &ensemble.name(), Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &ensemble.name(), Intent::Delete { volumes: false }).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
     let kept = [CreateFault { field: Field::Name, fault: FieldFault::VolumesKept { volumes } }];
     let is_told = async || services.get_create(&admin(), form.clone()).await.unwrap().faults == kept;
-    until("the volumes are told", 20, is_told).await;
+    until("the retained volumes are reported", 20, is_told).await;
 }
 
 /// Creates an ensemble with data, deletes it but not its volumes, and recreates it from them.
@@ -47,7 +47,7 @@ async fn comes_back(form: CreateForm, kind: &str, panel: &TestPanel, ensemble: &
     succeeded(&make(services, &taking, kind).await);
     serves(services, &name).await;
     let query = ZnodeQuery { path: "/kept".into(), ..ZnodeQuery::default() };
-    until("its data is there", 30, async || services.get_znode(&admin(), &name, &query).await.is_ok()).await;
+    until("the old data is readable", 30, async || services.get_znode(&admin(), &name, &query).await.is_ok()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -67,7 +67,7 @@ async fn an_ensemble_takes_over_what_a_deletion_kept_and_what_nobody_wants_goes_
     assert!(TestPanel::leads_to(&refused).contains("reason=CHG-8"), "{refused:?}");
     let done = panel.post(&address, &[("reason", "CHG-8"), ("typed", "zk")]).await;
     assert_eq!(TestPanel::leads_to(&done), "/objects");
-    until("they are gone", 30, async || ensemble.claims().list(&ListParams::default()).await.unwrap().items.is_empty()).await;
+    until("the volumes are deleted", 30, async || ensemble.claims().list(&ListParams::default()).await.unwrap().items.is_empty()).await;
     let query = AuditQuery { action: AuditAction::RemoveVolumes.key().into(), ..AuditQuery::default() };
     let audit = services.list_audit(&admin(), &query).await.unwrap().events;
     assert_eq!(audit.iter().map(|event| event.result).collect::<Vec<_>>(), [AuditResult::Done, AuditResult::Refused]);

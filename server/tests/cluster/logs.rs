@@ -30,7 +30,7 @@ async fn logs_are_merged_searched_and_explained_across_a_restart_and_show_no_sec
     panel.sign_in().await;
     let (operator, logs) = (program(&panel, "operator", "*").await, format!("/ensembles/{}/logs", ensemble.name()));
     let status = || panel.panel.services.status_of(&ensemble.name());
-    until("both serve", 300, async || {
+    until("both members are serving", 300, async || {
         status().is_ok_and(|status| status.members.iter().all(|member| member.state.serves() && member.facts.as_ref().unwrap().ready))
     })
     .await;

@@ -31,7 +31,7 @@ async fn of_two_panels_one_restarts_an_ensemble_and_the_other_waits_for_a_person
     let cx = admin();
     let confirmed = |services| Services::request(services, &cx, &name, Intent::RESTART, "CHG-1", Some(&seen.fingerprint));
     let (id, late) = tokio::join!(confirmed(one), confirmed(other));
-    let (id, late) = (id.expect("nothing speaks against it"), late.expect("nor there"));
+    let (id, late) = (id.expect("the request is accepted"), late.expect("the second request is accepted"));
     let is_late = async |services: &Services, id: &OperationId| {
         let known = |operation: &Operation| operation.row.done > 0 || operation.row.state == OperationState::Paused;
         until_state(services, id, 60, known).await.row.state == OperationState::Paused
@@ -40,13 +40,16 @@ async fn of_two_panels_one_restarts_an_ensemble_and_the_other_waits_for_a_person
     let held = GuardFact::HeldElsewhere { holder: id.0.clone() };
     let paused = until_state(second, &late, 60, |operation| operation.row.state == OperationState::Paused).await;
     assert_eq!(paused.trouble, Some(Trouble::GuardFailed { fact: held.clone() }), "{}", story(&paused));
-    second.wish(&cx, &late, OperationWish::Abort).await.expect("it is given up");
-    until("the plan there says so", 20, async || second.plan(&cx, &name, &Intent::RESTART).await.unwrap().obstacle() == Some(&held)).await;
+    second.wish(&cx, &late, OperationWish::Abort).await.expect("the abort is accepted");
+    until("the Lease blocks the second server's plan", 20, async || {
+        second.plan(&cx, &name, &Intent::RESTART).await.unwrap().obstacle() == Some(&held)
+    })
+    .await;
 
     succeeded(&ended(first, &id, 180).await);
     planned(second, &name, &Intent::RESTART).await;
     let leases: Api<Lease> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    let lease = leases.get("menagerie-zk").await.expect("it stays for the next operation");
+    let lease = leases.get("menagerie-zk").await.expect("the Lease remains for the next operation");
     assert_eq!(lease.spec.and_then(|spec| spec.holder_identity), None);
     assert_eq!(lease.metadata.owner_references.map(|owners| owners[0].kind.clone()).as_deref(), Some("StatefulSet"));
 }

@@ -65,7 +65,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
     let says = |plan: &Plan, line: &str| {
         plan.writes.iter().any(|write| write.lines.iter().any(|is| matches!(is, DiffLine::Added(text) if text.contains(line))))
     };
-    assert!(says(&plan_now, "env[PASSWORD]"), "what will be different is told: {:?}", plan_now.writes);
+    assert!(says(&plan_now, "env[PASSWORD]"), "the plan shows the difference: {:?}", plan_now.writes);
 
     // With a different image, a restart would be an unplanned upgrade.
     let (old, new) = ("docker.io/local/zookeeper:3.9.4", "docker.io/local/zookeeper:3.7.2");
@@ -76,7 +76,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
     assert_eq!(upgrade.obstacle(), Some(&fact));
     assert!(says(&upgrade, new));
     patch(&ensemble, server(json!({"image": old}))).await;
-    until("the old image is no upgrade", 30, async || plan(services, &ensemble).await.obstacle().is_none()).await;
+    until("restoring the image unblocks the plan", 30, async || plan(services, &ensemble).await.obstacle().is_none()).await;
 
     // The volume is bound to a node that no longer exists.
     let claim = ensemble.claims().get("data-zk-0").await.unwrap().spec.unwrap().volume_name.unwrap();
@@ -100,7 +100,7 @@ async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&create(services, &name, 3).await);
     let before = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
     let secrets: Api<Secret> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     // Delete the Secret as soon as the first new container has started with it, well before the next member's turn.
     let runs = async || {
@@ -114,7 +114,7 @@ async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
         };
         pods.iter().any(|pod| is_new(pod) && runs(pod))
     };
-    until("the first member is another pod", 60, runs).await;
+    until("the first member has a new pod", 60, runs).await;
     let kept = secrets.get("zk-super").await.unwrap();
     secrets.delete("zk-super", &DeleteParams::default()).await.unwrap();
 
@@ -122,7 +122,7 @@ async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
     let fact = GuardFact::ObjectsMissing { objects: vec!["Secret zk-super".into()] };
     assert_eq!(paused.trouble, Some(Trouble::GuardFailed { fact }), "{}", story(&paused));
     let now = ensemble.pod_uids().await;
-    assert_eq!(now.iter().filter(|uid| !before.contains(uid)).count(), 1, "a member was taken away that could not have come back");
+    assert_eq!(now.iter().filter(|uid| !before.contains(uid)).count(), 1, "a pod was removed although it could not be recreated");
     assert_eq!(read(services, &id).await.row.state, OperationState::Paused);
 
     let again = Secret {

@@ -52,7 +52,7 @@ async fn reviewed(services: &Services, name: &EnsembleName, form: &ConfigureForm
 /// Reviews the form and confirms its plan.
 pub async fn asked(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_configure(&admin(), name, form, "slow disks", Some(&plan.fingerprint)).await;
-    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("nothing speaks against it")
+    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
 async fn zoo_cfg(ensemble: &TestEnsemble) -> String {
@@ -64,8 +64,8 @@ async fn zoo_cfg(ensemble: &TestEnsemble) -> String {
 async fn say(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
     let mut said = Vec::new();
     for pod in ensemble.pods().list(&ListParams::default()).await.expect("the pods") {
-        let ip = pod.status.and_then(|status| status.pod_ip).expect("an address");
-        let answer = reqwest::get(format!("http://{ip}:8080/commands/configuration")).await.expect("an answer");
+        let ip = pod.status.and_then(|status| status.pod_ip).expect("a pod IP");
+        let answer = reqwest::get(format!("http://{ip}:8080/commands/configuration")).await.expect("a response");
         let configuration: Value = answer.json().await.expect("JSON");
         said.push(configuration[key].clone());
     }
@@ -86,7 +86,8 @@ async fn settings_are_written_once_and_every_member_reads_them_at_its_restart_th
     let form = wanted(&[(SettingKey::SyncLimit, "12"), (SettingKey::MaxClientCnxns, "77")], false);
     let plan = reviewed(services, &name, &form).await;
     assert_eq!(plan.writes[0].object, format!("ConfigMap {}/zk-start", name.namespace));
-    let id = services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.expect("it is asked for");
+    let id =
+        services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.expect("the request is accepted");
     let operation = ended(services, &id, 240).await;
     succeeded(&operation);
 
@@ -94,15 +95,15 @@ async fn settings_are_written_once_and_every_member_reads_them_at_its_restart_th
     assert_eq!(restarts.len(), 3, "{}", story(&operation));
     assert!(matches!(restarts[2].step, Step::RestartMember { leads: true, .. }), "{}", story(&operation));
     assert_eq!(operation.elections, 1, "one election, for the leader");
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     let changed = text.replace("syncLimit=5", "syncLimit=12").replace("maxClientCnxns=200", "maxClientCnxns=77");
-    assert_eq!(zoo_cfg(&ensemble).await, changed, "nothing else in it is another one");
+    assert_eq!(zoo_cfg(&ensemble).await, changed, "the rest of zoo.cfg is unchanged");
     assert_eq!(say(&ensemble, "max_client_cnxns").await, vec![json!(77); 3]);
     assert_eq!(writer.sessions(), 1, "the client kept its session");
 
     let same = async || services.get_configure(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
     let changes_nothing = async || same().await.obstacle() == Some(&GuardFact::SettingsChanged { count: 0 });
-    until("the same once more would change nothing", 20, changes_nothing).await;
+    until("repeating the change is a no-op", 20, changes_nothing).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -149,13 +150,13 @@ async fn later_restarts_nothing_and_a_bad_value_is_named_by_its_field_at_every_d
 
     // A finding reports the pending settings until the next restart.
     let waits = || {
-        let row = services.present.board.find(&name).expect("it is known");
+        let row = services.present.board.find(&name).expect("the ensemble is known");
         row.status.findings.iter().any(|finding| matches!(finding, Finding::SettingsWait { waiting: 1, .. }))
     };
-    until("the old values are told", 20, async || waits()).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("it is asked for");
+    until("pending settings are reported", 20, async || waits()).await;
+    let id = ask(services, &name, Intent::RESTART).await.expect("the request is accepted");
     succeeded(&ended(services, &id, 120).await);
-    until("nothing waits any more", 20, async || !waits()).await;
+    until("no settings are pending", 20, async || !waits()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -171,7 +172,7 @@ async fn a_value_that_somebody_else_wrote_since_the_plan_is_not_written_over() {
     let text = zoo_cfg(&ensemble).await.replace("syncLimit=5", "syncLimit=20");
     let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     let by_hand = Patch::Merge(json!({"data": {"zoo.cfg": text}}));
-    maps.patch("zk-start", &PatchParams::default(), &by_hand).await.expect("somebody edits it");
+    maps.patch("zk-start", &PatchParams::default(), &by_hand).await.expect("the manual edit is applied");
 
     let refused = services.request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);

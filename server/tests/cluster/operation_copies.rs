@@ -71,7 +71,7 @@ fn claim(name: &str) -> Value {
 async fn filled(site: &TestEnsemble, services: &Services, name: &EnsembleName) {
     serves(services, name).await;
     let all: Api<Service> = Api::namespaced(site.client.clone(), &site.namespace);
-    let ip = all.get(&name.name).await.unwrap().spec.and_then(|spec| spec.cluster_ip).expect("an address");
+    let ip = all.get(&name.name).await.unwrap().spec.and_then(|spec| spec.cluster_ip).expect("a cluster IP");
     let client = connector().connect(&format!("{ip}:2181")).await.expect("a session");
     for i in 0..ZNODES {
         client.create(&format!("/order-{i}"), b"paid", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.expect("a znode");
@@ -124,7 +124,7 @@ async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_o
     let pods = site.pod_uids().await;
     for name in [&amber, &half] {
         let in_pod = async || copies(services, name, &Intent::RESTART).await.is_some_and(|(_, copies)| copies.lie == Perishes::InPods);
-        until("the member has told where it writes", 30, in_pod).await;
+        until("the member has reported its data directories", 30, in_pod).await;
         for intent in [Intent::RESTART, Intent::Restart { by: RestartBy::Owner }, Intent::Delete { volumes: false }] {
             let said = copies(services, name, &intent).await;
             assert!(matches!(said, Some((GuardOutcome::Blocks, Copies { held: false, .. }))), "{name} {intent:?}: {said:?}");
@@ -137,7 +137,7 @@ async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_o
     }
     assert_eq!(site.pod_uids().await, pods, "no pod was touched");
 
-    let id = ask(services, &birch, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &birch, Intent::RESTART).await.expect("the plan is not blocked");
     let operation = ended(services, &id, 120).await;
     succeeded(&operation);
     let kept = |record: &menagerie_model::operation::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataKept);
@@ -160,7 +160,7 @@ async fn a_member_that_comes_back_with_less_than_before_is_a_failure_and_never_d
     }]});
     let name = alone(&site, "wiped", mounts.clone(), cleans, json!([claim("disk")])).await;
     filled(&site, services, &name).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("its data lies on a volume");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the data is on a volume");
     let operation = ended(services, &id, 120).await;
     assert_eq!(operation.row.state, OperationState::Failed, "{}", story(&operation));
     let Some(Trouble::DataLost { pod, before, after }) = &operation.trouble else { panic!("{}", story(&operation)) };
@@ -179,10 +179,10 @@ async fn while_a_volume_is_being_deleted_nothing_is_stopped_and_a_restart_brings
         client.create(&format!("/order-{i}"), b"paid", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.expect("a znode");
     }
     drop(client);
-    ensemble.claims().delete("data-zk-1", &DeleteParams::default()).await.expect("it is marked, and waits for its pod");
+    ensemble.claims().delete("data-zk-1", &DeleteParams::default()).await.expect("the claim is marked for deletion");
     let leaves = |finding: &Finding| matches!(finding, Finding::VolumeLeaves { myid: 2, claim, last: false, .. } if claim == "data-zk-1");
     let is_said = async || services.present.board.find(&name).is_some_and(|row| row.status.findings.iter().any(leaves));
-    until("it is said", 30, is_said).await;
+    until("the terminating volume is reported", 30, is_said).await;
     for intent in [Intent::Stop, Intent::Delete { volumes: false }] {
         let said = copies(services, &name, &intent).await;
         let lie = Perishes::OnDeletedVolumes { claims: vec!["data-zk-1".into()] };
@@ -192,7 +192,7 @@ async fn while_a_volume_is_being_deleted_nothing_is_stopped_and_a_restart_brings
     assert_eq!(ensemble.pod_uids().await.len(), 3);
     assert!(has_znodes(services, &name).await);
 
-    let id = ask(services, &name, Intent::RESTART).await.expect("the others have all of it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the other members have the data");
     succeeded(&ended(services, &id, 240).await);
     let claim = ensemble.claims().get("data-zk-1").await.expect("a new volume");
     assert!(claim.metadata.deletion_timestamp.is_none());

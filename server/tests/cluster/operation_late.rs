@@ -32,7 +32,7 @@ async fn room_for(ensemble: &TestEnsemble, pods: u16) {
         let status = quotas.get_status("room").await.unwrap().status.unwrap_or_default();
         status.hard.is_some_and(|hard| hard.get("pods").is_some_and(|hard| hard.0 == pods.to_string()))
     };
-    until("the quota counts", 30, counts).await;
+    until("the quota applies", 30, counts).await;
 }
 
 /// Annotates the StatefulSet, so that its controller retries now instead of backing off.
@@ -62,12 +62,12 @@ async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_a
     room_for(&ensemble, 1).await;
     let late = create(services, &name, 3).await;
     assert!(late.row.state == OperationState::Failed && matches!(late.trouble, Some(Trouble::TimedOut { .. })), "{}", story(&late));
-    assert_eq!(formed(services, &name), Some(false), "one of three has formed nothing");
+    assert_eq!(formed(services, &name), Some(false), "one member of three cannot form the ensemble");
 
     room_for(&ensemble, 3).await;
     look_again(&ensemble).await;
     serves(services, &name).await;
-    until("it is noted that it has served", 30, async || formed(services, &name) == Some(true)).await;
+    until("the ensemble is marked as formed", 30, async || formed(services, &name) == Some(true)).await;
     let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     assert_eq!(maps.get("zk-start").await.unwrap().data.unwrap().get("formed").map(String::as_str), Some("yes"));
 
@@ -92,14 +92,14 @@ async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_a
         new.sort();
         pods.len() == 2 && new == ["zk-0", "zk-1"]
     };
-    until("two empty members are there without the third", 60, again).await;
+    until("two empty members exist without the third", 60, again).await;
     let runs = async |pod: &str| {
         let status = ensemble.pods().get(pod).await.unwrap().status.unwrap();
         status.container_statuses.iter().flatten().any(|container| container.started == Some(true))
     };
-    until("both servers answer", 90, async || runs("zk-0").await && runs("zk-1").await).await;
+    until("both containers have started", 90, async || runs("zk-0").await && runs("zk-1").await).await;
     for _ in 0..20 {
-        assert_eq!(serving(services, &name), 0, "members without data serve as if there had never been any");
+        assert_eq!(serving(services, &name), 0, "members without data must not serve");
         tokio::time::sleep(std::time::Duration::from_secs(1)).await;
     }
     assert!(ensemble.claims().get_opt("data-zk-2").await.unwrap().is_some(), "the data is still there");

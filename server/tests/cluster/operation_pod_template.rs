@@ -52,7 +52,7 @@ pub async fn reviewed(services: &Services, name: &EnsembleName, form: &PodForm) 
 /// Reviews the form and confirms its plan.
 pub async fn asked(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
     let confirm = async |plan: Plan| services.request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
-    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("nothing speaks against it")
+    confirmed(async || reviewed(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
 async fn changed(services: &Services, name: &EnsembleName, form: &PodForm, seconds: u64) -> menagerie_model::Operation {
@@ -103,7 +103,7 @@ async fn a_pod_template_is_written_once_and_every_pod_has_it_the_leader_last() {
         assert!(read.met && read.evidence.contains("heapMb: 112"), "{}", story(&operation));
     }
     assert_eq!(operation.elections, 1, "one election, for the leader");
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     for pod in pods(&ensemble).await {
         let (pod, container) = server(&pod);
         assert_eq!(
@@ -163,7 +163,12 @@ async fn one_that_no_node_takes_stops_at_the_first_member_and_the_way_back_leave
     succeeded(&operation);
     serves(services, &name).await;
     let after = ensemble.pod_uids().await;
-    assert_eq!(after.iter().filter(|uid| before.contains(uid)).count(), 2, "who never had it is left alone: {}", story(&operation));
+    assert_eq!(
+        after.iter().filter(|uid| before.contains(uid)).count(),
+        2,
+        "members with the old template are not restarted: {}",
+        story(&operation)
+    );
     assert!(operation.steps.iter().all(|record| record.state == StepState::Done));
     assert_eq!(operation.elections, 0, "{}", story(&operation));
     writer.assert_undisturbed();
@@ -213,7 +218,7 @@ async fn a_bad_field_is_named_at_every_door_and_what_somebody_else_wrote_is_not_
     let plan = reviewed(services, &name, &form).await;
     let by_hand =
         json!({"spec": {"template": {"spec": {"containers": [{"name": "zookeeper", "env": [{"name": "HEAP_MB", "value": "100"}]}]}}}});
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Strategic(by_hand)).await.expect("somebody edits it");
+    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Strategic(by_hand)).await.expect("the manual edit is applied");
     let refused = services.request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(refused.kind, menagerie_model::error::AppError::PlanOutdated);
     assert_eq!(ensemble.pod_uids().await, before, "nothing was restarted");

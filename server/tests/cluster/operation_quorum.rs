@@ -28,8 +28,8 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
-    let status = || services.present.board.find(&name).expect("it is known").status;
-    until("its weights are known", 60, async || status().weights.is_some()).await;
+    let status = || services.present.board.find(&name).expect("the ensemble is known").status;
+    until("the weights are known", 60, async || status().weights.is_some()).await;
     assert_eq!((status().health, status().quorum.voters, status().survives(), status().decisive()), (Health::Serves, 3, Some(0), vec![1]));
 
     // An operation that was planned with equal votes notices the weights before it removes the pod.
@@ -37,15 +37,15 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
     let hosts = (1..=3).map(|myid| (myid, format!("zk-{}.zk-headless", myid - 1))).collect();
     services.present.told_config(&name, Committed { at: now, voters: hosts, observers: vec![], votes: Votes::equal(1..=3) }, now);
     let uids = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("by heads nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("equal votes don't block the plan");
     let writer = Writer::start(&ensemble.client_address().await).await;
     let paused = until_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
     let fact = GuardFact::QuorumStops { pods: vec!["zk-0".into()] };
     assert_eq!(paused.trouble, Some(Trouble::GuardFailed { fact: fact.clone() }), "{}", story(&paused));
-    assert_eq!(ensemble.pod_uids().await[0], uids[0], "the voter that decides was not touched");
+    assert_eq!(ensemble.pod_uids().await[0], uids[0], "the decisive voter was not touched");
     writer.assert_undisturbed();
     drop(writer);
-    services.wish(&admin(), &id, OperationWish::Abort).await.expect("it may end here");
+    services.wish(&admin(), &id, OperationWish::Abort).await.expect("the abort is accepted");
     ended(services, &id, 30).await;
 
     // The restart succeeds once the plan warns of the quorum loss and the user confirms it.
@@ -67,7 +67,7 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
     let watched = tokio::spawn(fewest_that_go_on(panel.panel.services.clone(), ensemble.pods()));
 
     let restarts = |operation: &menagerie_model::Operation| -> Vec<(String, StepState)> {
@@ -82,7 +82,7 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     let (first, drained) = (order[0].0.clone(), order[2].0.clone());
     let uid = async || ensemble.pods().get_opt(&first).await.unwrap().and_then(|pod| pod.metadata.uid);
     let before = uid().await;
-    until("the first member is another pod", 120, async || uid().await.is_some_and(|now| Some(now) != before)).await;
+    until("the first pod is replaced", 120, async || uid().await.is_some_and(|now| Some(now) != before)).await;
     let mut refused = 0;
     while ensemble.pods().evict(&drained, &EvictParams::default()).await.is_err() {
         refused += 1;
@@ -98,7 +98,7 @@ async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quo
     if matches!(rests.trouble, Some(Trouble::GuardFailed { .. })) {
         println!("{}", story(&rests));
         serves(services, &name).await;
-        services.wish(&admin(), &id, OperationWish::Continue).await.expect("it may go on");
+        services.wish(&admin(), &id, OperationWish::Continue).await.expect("the operation can continue");
     }
     let operation = ended(services, &id, 300).await;
     assert!(!watched.is_finished(), "{:?}", watched.await);
@@ -116,7 +116,7 @@ async fn fewest_that_go_on(services: std::sync::Arc<Services>, pods: kube::Api<k
             pod.metadata.deletion_timestamp.is_none() && is_ready
         };
         let there = pods.iter().filter(goes_on).count();
-        assert!(there >= 2, "{there} pods go on");
+        assert!(there >= 2, "{there} pods are available");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
 }

@@ -47,7 +47,7 @@ async fn one_operation_holds_an_ensemble_and_people_can_pause_continue_and_end_i
     let paused = until_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
     let under_way = paused.steps.iter().filter(|record| record.state == StepState::Running).count();
     assert!(under_way == 0 && paused.row.done < paused.row.steps, "{}", story(&paused));
-    assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }), "a paused one holds it, too");
+    assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }), "pausing keeps the lock");
     services.wish(&admin(), &id, OperationWish::Continue).await.unwrap();
     until_state(services, &id, 120, |operation| operation.row.done > paused.row.done).await;
     services.wish(&admin(), &id, OperationWish::Abort).await.unwrap();
@@ -77,13 +77,13 @@ async fn what_changed_or_vanished_between_plan_and_confirmation_is_a_conflict() 
         let row = services.present.board.find(&name).unwrap();
         row.status.members[0].facts.as_ref().is_some_and(|facts| facts.uid != *uid)
     };
-    until("the pod is another one", 60, is_new).await;
+    until("the pod is replaced", 60, is_new).await;
     planned(services, &name, &Intent::RESTART).await;
     let confirm = async || services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err().kind;
     assert_eq!(confirm().await, AppError::PlanOutdated);
 
     ensemble.stateful_sets().delete("zk", &DeleteParams::default()).await.unwrap();
-    until("it is gone", 60, async || services.present.board.find(&name).is_none()).await;
+    until("the ensemble is gone", 60, async || services.present.board.find(&name).is_none()).await;
     assert_eq!(confirm().await, AppError::PlanOutdated);
 }
 
@@ -101,7 +101,7 @@ async fn without_postgres_nothing_is_done_and_reads_go_on() {
     wire.cut().await;
     let refused = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(refused.kind, AppError::CannotRecord);
-    assert!(services.get_ensemble(&admin(), &name).await.is_ok(), "reads go on");
+    assert!(services.get_ensemble(&admin(), &name).await.is_ok(), "reads still work");
     tokio::time::sleep(std::time::Duration::from_secs(3)).await;
     assert_eq!(ensemble.pod_uids().await, before, "nothing was touched");
 

@@ -37,14 +37,14 @@ async fn obstacle(services: &Services, name: &EnsembleName, intent: &Intent) -> 
 async fn led_back(services: &Services, ensemble: &TestEnsemble, failed: &Operation, touched: usize) -> Operation {
     let name = ensemble.name();
     let way_out = async || services.get_operation(&admin(), &failed.row.id).await.unwrap().way_out;
-    until("its page offers the way out", 30, async || way_out().await == Some(ActionKind::Repair)).await;
+    until("the page offers a repair", 30, async || way_out().await == Some(ActionKind::Repair)).await;
     let before = ensemble.pod_uids().await;
-    let id = ask(services, &name, Intent::Repair).await.expect("it is only warned of");
+    let id = ask(services, &name, Intent::Repair).await.expect("the plan only warns");
     let operation = ended(services, &id, 180).await;
     succeeded(&operation);
     let after = ensemble.pod_uids().await;
     let other = |index: &usize| before[*index] != after[*index];
-    assert_eq!((0..before.len()).filter(other).collect::<Vec<_>>(), [touched], "those that serve were not touched\n{}", story(&operation));
+    assert_eq!((0..before.len()).filter(other).collect::<Vec<_>>(), [touched], "serving members were not touched\n{}", story(&operation));
     serves(services, &name).await;
     assert_eq!(obstacle(services, &name, &Intent::Repair).await, Some(GuardFact::NothingToRepair));
     assert_eq!(obstacle(services, &name, &Intent::Stop).await, None);
@@ -53,7 +53,7 @@ async fn led_back(services: &Services, ensemble: &TestEnsemble, failed: &Operati
 
 async fn kept(services: &Services, name: &EnsembleName) -> u64 {
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let page = services.get_znode(&admin(), name, &query).await.expect("the znode of before");
+    let page = services.get_znode(&admin(), name, &query).await.expect("the znode still exists");
     u64::try_from(page.stat.version).expect("a number of writes")
 }
 
@@ -67,18 +67,18 @@ async fn after_an_upgrade_that_came_to_nothing_nothing_is_stopped_and_the_image_
     let writer = Writer::start(&ensemble.client_address().await).await;
     assert_eq!(obstacle(services, &name, &Intent::Repair).await, Some(GuardFact::NothingToRepair));
 
-    let id = ask(services, &name, to(NOWHERE)).await.expect("it is only warned of");
+    let id = ask(services, &name, to(NOWHERE)).await.expect("the plan only warns");
     let failed = ended(services, &id, 180).await;
     assert_eq!(failed.row.state, OperationState::Failed, "{}", story(&failed));
     let never = GuardFact::NeverServed { what: Untried::Template };
     until("a stop is blocked", 30, async || obstacle(services, &name, &Intent::Stop).await.as_ref() == Some(&never)).await;
     let refused = services.request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
-    assert!(format!("{:?}", refused.kind).contains("NeverServed"), "{refused:?}");
+    assert!(format!("{:?}", refused.kind).contains("Unverified"), "{refused:?}");
     let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;
     let bad = |pod: &k8s_openapi::api::core::v1::Pod| {
         pod.spec.as_ref().unwrap().containers[0].image.as_deref() == Some("127.0.0.1:1/zookeeper:no-such")
     };
-    let tried = pods.iter().position(bad).expect("the member that tried it");
+    let tried = pods.iter().position(bad).expect("a pod with the bad image");
 
     led_back(services, &ensemble, &failed, tried).await;
     assert_eq!(versions(services, &name), ["3.8.6"; 3]);
@@ -88,9 +88,9 @@ async fn after_an_upgrade_that_came_to_nothing_nothing_is_stopped_and_the_image_
     drop(writer);
     assert!(kept(services, &name).await >= accepted, "every write is kept");
 
-    let id = ask(services, &name, to("3.9.4")).await.expect("nothing speaks against it");
+    let id = ask(services, &name, to("3.9.4")).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 300).await);
-    assert_eq!(versions(services, &name), ["3.9.4"; 3], "and an image that is there still comes to all");
+    assert_eq!(versions(services, &name), ["3.9.4"; 3], "a valid image still reaches every member");
 }
 
 fn impatient(url: &str, ensemble: &TestEnsemble) -> Config {
@@ -114,7 +114,7 @@ async fn settings_by_which_the_first_member_does_not_come_up_go_back_to_their_va
 
     let typed = vec![TypedSetting { key: SettingKey::InitLimit, value: "5".into() }];
     let form = ConfigureForm { typed, later: String::new(), review: "yes".into() };
-    let id = services.request_configure(&admin(), &name, &form, "a test wants it", None).await.expect("nothing speaks against it");
+    let id = services.request_configure(&admin(), &name, &form, "a test wants it", None).await.expect("the plan is not blocked");
     // Simulate the effect of a low `initLimit` on a large data set: isolate the member, so that it cannot sync.
     let mut cut = Vec::new();
     let mut tried = None;
@@ -126,11 +126,11 @@ async fn settings_by_which_the_first_member_does_not_come_up_go_back_to_their_va
         cut.extend([2888, 3888].map(|port| Refused::to(&ip, port)));
         true
     };
-    until("its first member restarts", 60, begun).await;
+    until("the first member restarts", 60, begun).await;
     let failed = ended(services, &id, 180).await;
     assert_ne!(failed.row.state, OperationState::Succeeded, "{}", story(&failed));
     if failed.row.state.open() {
-        panic!("it still holds the ensemble: {}", story(&failed));
+        panic!("the operation still locks the ensemble: {}", story(&failed));
     }
 
     led_back(services, &ensemble, &failed, tried.expect("a member")).await;

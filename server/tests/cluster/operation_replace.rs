@@ -53,15 +53,15 @@ async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, claims
         "{:?}",
         plan.guards
     );
-    let id = ask(services, &name, Intent::Replace { myid }).await.expect("it is only warned of");
+    let id = ask(services, &name, Intent::Replace { myid }).await.expect("the plan only warns");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
     let after = ensemble.pod_uids().await;
     let others =
         |uids: &[String]| uids.iter().enumerate().filter(|(index, _)| *index != place).map(|(_, uid)| uid.clone()).collect::<Vec<_>>();
     assert_eq!(others(&pods), others(&after), "{}", story(&operation));
-    assert_ne!((volume, &pods[place]), (uid_of_claim(ensemble, &claim).await, &after[place]), "its volume and its pod are new ones");
-    let status = services.present.board.find(&name).expect("it is known").status;
+    assert_ne!((volume, &pods[place]), (uid_of_claim(ensemble, &claim).await, &after[place]), "the volume and the pod were replaced");
+    let status = services.present.board.find(&name).expect("the ensemble is known").status;
     assert_eq!(status.quorum, quorum, "{}", story(&operation));
     let told = status.members.iter().filter(|member| member.state.serves());
     let znodes: Vec<u64> = told.filter_map(|member| Some(member.srvr.as_ref()?.value.znodes)).collect();
@@ -84,14 +84,14 @@ async fn of_five_two_that_cannot_load_their_database_are_replaced_one_after_the_
         lost(services, &name, myid).await;
     }
     let wrong = services.request_typed(&admin(), &name, Intent::Replace { myid: 2 }, "zk", "gone", None).await.unwrap_err().kind;
-    assert!(matches!(wrong, AppError::Invalid { .. }), "the name of its pod is typed: {wrong:?}");
+    assert!(matches!(wrong, AppError::Invalid { .. }), "confirming requires the pod name: {wrong:?}");
     filled(services, &ensemble, 2, "data-zk-1", Quorum { voters: 5, serving: 4 }).await;
     filled(services, &ensemble, 5, "data-zk-4", Quorum { voters: 5, serving: 5 }).await;
     let accepted = writer.accepted();
     drop(writer);
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let kept = services.get_znode(&admin(), &name, &query).await.expect("the znode of before").stat.version;
-    assert!(u64::try_from(kept).is_ok_and(|kept| kept >= accepted), "{kept} writes are kept of {accepted}");
+    let kept = services.get_znode(&admin(), &name, &query).await.expect("the znode still exists").stat.version;
+    assert!(u64::try_from(kept).is_ok_and(|kept| kept >= accepted), "{kept} writes survived out of {accepted}");
 
     panel.sign_in().await;
     let program = program(&panel, "operator", &format!("test/{}", name.namespace)).await;

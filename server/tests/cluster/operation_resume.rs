@@ -42,11 +42,11 @@ async fn a_restart_goes_on_after_the_panel_was_killed_in_the_middle_of_it() {
     let writer = Writer::start(&ensemble.client_address().await).await;
 
     let first = PanelProcess::start(&database.url(), &cluster);
-    until("a member is under way", 90, async || restarts(&read(&database.store, &id).await).1).await;
-    until("its pod is a new one", 60, async || ensemble.pod_uids().await.iter().any(|uid| !before.contains(uid))).await;
+    until("a member is restarting", 90, async || restarts(&read(&database.store, &id).await).1).await;
+    until("its pod is replaced", 60, async || ensemble.pod_uids().await.iter().any(|uid| !before.contains(uid))).await;
     first.kill();
     let stopped = read(&database.store, &id).await;
-    assert_eq!(stopped.row.state, OperationState::Running, "nobody was left to say that it stopped");
+    assert_eq!(stopped.row.state, OperationState::Running, "a killed replica cannot update the state");
     assert!(restarts(&stopped).0 < 3);
 
     let _second = PanelProcess::start(&database.url(), &cluster);
@@ -62,7 +62,7 @@ fn each_pod_was_replaced_once(operation: &Operation, now: &[String]) {
     let mut seen = 0;
     for check in operation.steps.iter().flat_map(|record| &record.checks).filter(|check| check.condition == Condition::NewPodReady) {
         let new = check.evidence.split_whitespace().nth(2).unwrap();
-        assert!(now.iter().any(|uid| uid.starts_with(new)), "{} is gone again; {now:?}", check.evidence);
+        assert!(now.iter().any(|uid| uid.starts_with(new)), "{} was replaced again; {now:?}", check.evidence);
         seen += 1;
     }
     assert_eq!(seen, 3);

@@ -27,7 +27,7 @@ async fn a_restart_waits_while_the_api_server_is_away_and_goes_on_when_it_is_bac
     wire.cut().await;
     tokio::time::sleep(Duration::from_secs(12)).await;
     let waiting = until_state(services, &id, 5, |operation| operation.row.state.open()).await;
-    assert!(waiting.row.done < waiting.row.steps, "it could not go on without the API server");
+    assert!(waiting.row.done < waiting.row.steps, "the operation cannot finish without the API server");
     wire.mend().await;
     succeeded(&ended(services, &id, 300).await);
 }

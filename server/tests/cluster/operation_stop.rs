@@ -44,18 +44,18 @@ async fn a_stopped_ensemble_keeps_its_volumes_and_the_same_voters_come_back_with
     succeeded(&create(services, &name, 3).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
     let told = async || services.present.board.find(&name).and_then(|row| row.status.clients).is_some_and(|clients| clients > 0);
-    until("its client is counted", 20, told).await;
+    until("the client is counted", 20, told).await;
     let plan = planned(services, &name, &Intent::Stop).await;
     let warned = |fact: &GuardFact| matches!(fact, GuardFact::ClientsConnected { clients: 1.. });
     assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && warned(&guard.fact)), "{:?}", plan.guards);
     let accepted = writer.accepted();
     drop(writer);
 
-    let id = ask(services, &name, Intent::Stop).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Stop).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 60).await);
     assert!(ensemble.pod_uids().await.is_empty());
-    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "its volumes stay");
-    until("it is called stopped", 10, async || health(services, &name) == Some(Health::Stopped)).await;
+    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
+    until("the ensemble is reported as stopped", 10, async || health(services, &name) == Some(Health::Stopped)).await;
     let status = services.present.board.find(&name).unwrap().status;
     assert!(
         matches!(&status.findings[..], [Finding::Stopped { members: 3, since: Some(_), by: Some(by) }] if by == "admin"),
@@ -68,21 +68,21 @@ async fn a_stopped_ensemble_keeps_its_volumes_and_the_same_voters_come_back_with
     let restart = services.plan(&admin(), &name, &Intent::RESTART).await.unwrap();
     assert_eq!(restart.obstacle(), Some(&GuardFact::IsStopped { stopped: true }));
 
-    let id = ask(services, &name, Intent::Start).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Start).await.expect("the plan is not blocked");
     let started = ended(services, &id, 120).await;
     succeeded(&started);
-    let held = started.steps.iter().find_map(|record| record.held).expect("what it held at the stop is what it must hold now");
+    let held = started.steps.iter().find_map(|record| record.held).expect("the start checks the stop's watermark");
     assert!(held.znodes > 4, "{held:?}");
     serves(services, &name).await;
     let status = services.present.board.find(&name).unwrap().status;
     assert_eq!((status.quorum.voters, status.quorum.serving, status.leader.is_some()), (3, 3, true));
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let page = services.get_znode(&admin(), &name, &query).await.expect("the znode of before");
+    let page = services.get_znode(&admin(), &name, &query).await.expect("the znode still exists");
     let kept = page.stat.version;
-    assert!(u64::try_from(kept).is_ok_and(|kept| kept >= accepted), "{kept} writes are kept of {accepted}");
+    assert!(u64::try_from(kept).is_ok_and(|kept| kept >= accepted), "{kept} writes survived out of {accepted}");
     let set = ensemble.stateful_sets().get(NAME).await.unwrap();
     let notes = set.metadata.annotations.unwrap_or_default();
-    assert!(!notes.keys().any(|key| key.starts_with("menagerie.dev/stopped")), "a start takes the notes away: {notes:?}");
+    assert!(!notes.keys().any(|key| key.starts_with("menagerie.dev/stopped")), "a start removes the annotations: {notes:?}");
 }
 
 /// Fails the first query that reads a stop by its ID while a start is running.
@@ -131,12 +131,12 @@ async fn a_voter_that_somebody_scaled_away_comes_back_with_the_others() {
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&create(services, &name, 3).await);
     let fewer = Patch::Merge(json!({"spec": {"replicas": 2}}));
-    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &fewer).await.expect("the number");
+    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &fewer).await.expect("replicas are patched");
     let quorum = || services.present.board.find(&name).map(|row| (row.status.quorum.voters, row.status.quorum.serving));
-    until("its pod is gone, and its vote is not", 60, async || ensemble.pod_uids().await.len() == 2 && quorum() == Some((3, 2))).await;
+    until("the pod is gone but still a voter", 60, async || ensemble.pod_uids().await.len() == 2 && quorum() == Some((3, 2))).await;
 
     for (intent, seconds) in [(Intent::Stop, 60), (Intent::Start, 120)] {
-        let id = ask(services, &name, intent).await.expect("nothing speaks against it");
+        let id = ask(services, &name, intent).await.expect("the plan is not blocked");
         succeeded(&ended(services, &id, seconds).await);
     }
     until("all three serve", 30, async || quorum() == Some((3, 3))).await;
@@ -168,15 +168,15 @@ async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_pan
 
     // Scale to zero as kubectl would, without recording the previous size.
     let nobody = Patch::Merge(json!({"spec": {"replicas": 0}}));
-    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &nobody).await.expect("the number");
-    until("it is called stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;
+    ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &nobody).await.expect("replicas are patched");
+    until("the ensemble is reported as stopped", 60, async || health(services, &name) == Some(Health::Stopped)).await;
     until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
     let html = panel.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
     assert!(html.contains("No members are running.") && html.contains("/start\"") && !html.contains("/restart\""), "{html}");
     let plan = planned(services, &name, &Intent::Start).await;
     let counted = GuardFact::ComeBack { members: 1, noted: false };
     assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == counted), "{:?}", plan.guards);
-    let id = ask(services, &name, Intent::Start).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Start).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 120).await);
 }
 

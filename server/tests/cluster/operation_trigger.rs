@@ -55,18 +55,18 @@ async fn told_by_one_panel_and_watched_by_another(database: &TestDatabase, ensem
     let (before, had) = (ensemble.pod_uids().await, revisions(ensemble).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
     let first = PanelProcess::start(&database.url(), &test_cluster());
-    until("it has begun", 90, async || begun(&read(&database.store, id).await)).await;
+    until("the restart has begun", 90, async || begun(&read(&database.store, id).await)).await;
     first.kill();
     let stopped = read(&database.store, id).await;
-    assert_eq!(stopped.row.state, OperationState::Running, "nobody was left to say that it stopped\n{}", story(&stopped));
+    assert_eq!(stopped.row.state, OperationState::Running, "a killed replica cannot update the state\n{}", story(&stopped));
 
     let _second = PanelProcess::start(&database.url(), &test_cluster());
     until("the operation ends", 300, async || !read(&database.store, id).await.row.state.open()).await;
     let operation = read(&database.store, id).await;
     succeeded(&operation);
     let after = ensemble.pod_uids().await;
-    assert!(after.len() == 3 && after.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
-    assert_eq!(revisions(ensemble).await, had + 1, "it was told once");
+    assert!(after.len() == 3 && after.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
+    assert_eq!(revisions(ensemble).await, had + 1, "the restart was triggered once");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 }
 
@@ -76,7 +76,7 @@ async fn kubernetes_is_told_once_to_roll_a_stateful_set_although_the_panel_is_ki
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let asked = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     serves(&asked.panel.services, &ensemble.name()).await;
-    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("it is only warned of");
+    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
     drop(asked);
     told_by_one_panel_and_watched_by_another(&database, &ensemble, &id).await;
 
@@ -85,11 +85,11 @@ async fn kubernetes_is_told_once_to_roll_a_stateful_set_although_the_panel_is_ki
     serves(services, &name).await;
     let held = async |strategy: Value, hold: RolloutHold| {
         let patch = Patch::Merge(json!({"spec": {"updateStrategy": strategy}}));
-        ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.expect("its strategy");
+        ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.expect("the strategy is patched");
         let why = GuardFact::NoTrigger { why: NoTrigger::Held(hold) };
         let blocked = async || services.plan(&admin(), &name, &BY_OWNER).await.unwrap().obstacle() == Some(&why);
-        until("it is blocked", 20, blocked).await;
-        assert_eq!(planned(services, &name, &Intent::RESTART).await.obstacle(), None, "the panel's own way works");
+        until("the plan is blocked", 20, blocked).await;
+        assert_eq!(planned(services, &name, &Intent::RESTART).await.obstacle(), None, "Menagerie can still restart it");
     };
     held(json!({"rollingUpdate": {"partition": 2}}), RolloutHold::Partition { from: 2 }).await;
     held(json!({"type": "OnDelete", "rollingUpdate": null}), RolloutHold::OnDelete).await;
@@ -102,11 +102,11 @@ async fn pravegas_operator_is_told_once_to_restart_and_watched_by_its_pods() {
     let asked = TestPanel::start(driver_pravega::panel_config(&database.url(), &ensemble)).await;
     driver_pravega::create(&asked.panel.services, &ensemble).await;
     serves(&asked.panel.services, &ensemble.name()).await;
-    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("it is only warned of");
+    let id = ask(&asked.panel.services, &ensemble.name(), BY_OWNER).await.expect("the plan only warns");
     drop(asked);
     told_by_one_panel_and_watched_by_another(&database, &ensemble, &id).await;
     let cluster = driver_pravega::clusters(&ensemble).get("zk").await.expect("the operator's object");
-    assert_eq!(cluster.data["spec"].get("triggerRollingRestart"), None, "its operator took it");
+    assert_eq!(cluster.data["spec"].get("triggerRollingRestart"), None, "the operator cleared the trigger");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -120,11 +120,11 @@ async fn an_action_of_opensaola_that_nobody_acts_on_is_known_within_a_minute_and
     serves(services, &name).await;
     let before = ensemble.pod_uids().await;
 
-    let id = ask(services, &name, BY_OWNER).await.expect("it is only warned of");
+    let id = ask(services, &name, BY_OWNER).await.expect("the plan only warns");
     let told = Instant::now();
     let operation = ended(services, &id, 120).await;
     let took = told.elapsed().as_secs_f32();
-    println!("known after {took:.1} s\n{}", story(&operation));
+    println!("detected after {took:.1} s\n{}", story(&operation));
     let mark = |key: &str| format!("middleware.maintenance.{key} of ZookeeperCluster zk");
     let unheard = Trouble::TriggerUnheard { object: "Middleware zk".into(), after_s: 60, removed: vec![mark("lock"), mark("step")] };
     assert_eq!((operation.row.state, &operation.trouble), (OperationState::Failed, &Some(unheard)), "{}", story(&operation));
@@ -136,18 +136,18 @@ async fn an_action_of_opensaola_that_nobody_acts_on_is_known_within_a_minute_and
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
     let cluster = driver_opensaola::objects(&ensemble, "zookeeper.pravega.io", "v1beta1", "ZookeeperCluster").get("zk").await.unwrap();
     let left = cluster.metadata.annotations.unwrap_or_default().into_keys().filter(|key| key.starts_with("middleware.maintenance."));
-    assert_eq!(left.count(), 0, "what it had written is gone");
+    assert_eq!(left.count(), 0, "the maintenance annotations are removed");
     let actions =
         driver_opensaola::objects(&ensemble, "middleware.cn", "v1", "MiddlewareAction").list(&ListParams::default()).await.unwrap();
     let [action] = &actions.items[..] else { panic!("{} actions", actions.items.len()) };
     assert_eq!(action.metadata.name, Some(format!("zk-restart-{id}")));
     let shown: Vec<_> = services.get_ensemble(&admin(), &name).await.unwrap().actions.into_iter().map(|shown| shown.name).collect();
-    assert_eq!(shown, [format!("zk-restart-{id}")], "its own page tells of it");
+    assert_eq!(shown, [format!("zk-restart-{id}")], "the ensemble's page lists the action");
 
     let had = revisions(&ensemble).await;
-    let id = ask(services, &name, Intent::Restart { by: RestartBy::Annotation }).await.expect("it is only warned of");
+    let id = ask(services, &name, Intent::Restart { by: RestartBy::Annotation }).await.expect("the plan only warns");
     succeeded(&ended(services, &id, 240).await);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     assert_eq!(revisions(&ensemble).await, had + 1);
 }
 
@@ -164,7 +164,7 @@ async fn the_page_the_command_and_rest_ask_by_whom() {
     let radio = |by: &str, checked: &str| format!(r#"<input type="radio" name="by" value="{by}"{checked}>"#);
     assert!(own.contains(&radio("panel", " checked")) && own.contains(&radio("owner", "")), "{own}");
     assert!(by_owner.contains(&radio("owner", " checked")) && by_owner.contains("be paused once started."), "{by_owner}");
-    assert!(by_owner.contains(r#"<input type="hidden" name="by" value="owner">"#), "the form that confirms it carries the word");
+    assert!(by_owner.contains(r#"<input type="hidden" name="by" value="owner">"#), "the confirmation form carries the method");
 
     let shell = Shell::new(&panel.url, &program(&panel, "operator", &format!("test/{}", ensemble.namespace)).await.secret);
     let name = ensemble.name().to_string();
@@ -172,7 +172,7 @@ async fn the_page_the_command_and_rest_ask_by_whom() {
     assert_eq!((code, plan.contains("Annotate the pods of StatefulSet zk")), (0, true), "{plan}");
     let fingerprint = plan.rsplit("--plan ").next().unwrap().trim().to_owned();
     let (code, other) = shell.says(&["restart", &name, "--reason", "test", "--plan", &fingerprint]).await;
-    assert_eq!((code, other.contains("(plan_outdated)")), (5, true), "the panel's own restart is another plan: {other}");
+    assert_eq!((code, other.contains("(plan_outdated)")), (5, true), "a restart by Menagerie is a different plan: {other}");
     let confirmed = ["restart", &name, "--by", "owner", "--reason", "test", "--plan", &fingerprint, "--wait"];
     let (code, done) = shell.says(&confirmed).await;
     assert_eq!((code, done.contains("succeeded")), (0, true), "{done}");

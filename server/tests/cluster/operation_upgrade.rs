@@ -56,13 +56,13 @@ pub async fn aged(services: &Services, name: &EnsembleName) {
     };
     until("the namespace is known", 10, knows).await;
     let plan = services.get_create(&admin(), form.clone()).await.unwrap().plan.expect("a review");
-    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("nothing speaks against it");
+    let id = services.request_create(&admin(), &form, "a new service", Some(&plan.fingerprint)).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 180).await);
     serves(services, name).await;
 }
 
 pub fn versions(services: &Services, name: &EnsembleName) -> Vec<String> {
-    let status = services.present.board.find(name).expect("it is known").status;
+    let status = services.present.board.find(name).expect("the ensemble is known").status;
     status.members.iter().filter_map(|member| member.srvr.as_ref().map(|seen| seen.value.version.clone())).collect()
 }
 
@@ -77,18 +77,18 @@ async fn an_upgrade_takes_the_leader_last_and_every_member_answers_the_new_versi
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = ask(services, &name, to("3.9.4")).await.expect("nothing speaks against it");
+    let id = ask(services, &name, to("3.9.4")).await.expect("the plan is not blocked");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
     let restarts: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restarted(&record.step)).collect();
     assert_eq!((restarts.len(), restarts[2].1), (3, true), "{}", story(&operation));
     for record in operation.steps.iter().filter(|record| restarted(&record.step).is_some()) {
-        let answered = record.checks.iter().find(|check| check.condition == Condition::VersionAnswered).expect("a seventh condition");
+        let answered = record.checks.iter().find(|check| check.condition == Condition::VersionAnswered).expect("a version check");
         assert_eq!(answered.evidence, "3.9.4");
     }
     assert_eq!(operation.elections, 1, "one election, for the leader: {}", story(&operation));
     assert_eq!(versions(services, &name), ["3.9.4"; 3]);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod is a new one");
+    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     writer.assert_undisturbed();
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 
@@ -96,7 +96,7 @@ async fn an_upgrade_takes_the_leader_last_and_every_member_answers_the_new_versi
     let strategy = set.spec.unwrap().update_strategy.unwrap();
     assert_eq!((strategy.type_.as_deref(), strategy.rolling_update), (Some("OnDelete"), None));
     assert_eq!(set.metadata.labels.unwrap()["app.kubernetes.io/version"], "3.9.4");
-    let findings = services.present.board.find(&name).expect("it is known").status.findings.clone();
+    let findings = services.present.board.find(&name).expect("the ensemble is known").status.findings.clone();
     let about_template = |finding: &Finding| matches!(finding, Finding::RolloutRunning { .. } | Finding::RestartNeeded { .. });
     assert!(!findings.iter().any(about_template), "{findings:?}");
 
@@ -114,18 +114,18 @@ async fn an_image_that_cannot_be_pulled_ends_an_upgrade_at_the_first_member() {
     let (services, name) = (&panel.panel.services, ensemble.name());
     aged(services, &name).await;
 
-    let id = ask(services, &name, to(NOWHERE)).await.expect("it is only warned of");
+    let id = ask(services, &name, to(NOWHERE)).await.expect("the plan only warns");
     let operation = ended(services, &id, 180).await;
     assert_eq!(operation.row.state, OperationState::Failed, "{}", story(&operation));
     let first = operation.steps.iter().find_map(|record| restarted(&record.step)).expect("a member was restarted");
-    match operation.trouble.expect("a trouble") {
+    match operation.trouble.expect("a failure reason") {
         Trouble::ImageNotPulled { pod, reason, .. } => {
             assert_eq!((pod, reason.as_str()), (format!("{NAME}-{}", first.0 - 1), "ImagePullBackOff"));
         }
         other => panic!("{other:?}"),
     }
     let waits = async || {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble is known").status;
         status.quorum.serving == 2 && status.findings.iter().any(|finding| matches!(finding, Finding::RestartNeeded { waiting: 2 }))
     };
     until("two members serve and wait for a restart", 30, waits).await;

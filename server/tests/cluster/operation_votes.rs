@@ -40,8 +40,8 @@ async fn votes_whose_answers_are_lost_are_looked_up_and_the_operation_ends_with_
     serves(services, &name).await;
 
     for to in [1, 3] {
-        let id = ask(services, &name, Intent::Scale { to }).await.expect("nothing speaks against it");
-        until("the votes change", 120, async || votes(&read(services, &id).await)).await;
+        let id = ask(services, &name, Intent::Scale { to }).await.expect("the plan is not blocked");
+        until("the reconfig is running", 120, async || votes(&read(services, &id).await)).await;
         // Drop responses three times in a row, each time long enough for a session to time out.
         for _ in 0..3 {
             let faults: Vec<Unanswered> = pod_ips(&ensemble).await.iter().map(|ip| Unanswered::by(ip, 2181)).collect();
@@ -51,7 +51,7 @@ async fn votes_whose_answers_are_lost_are_looked_up_and_the_operation_ends_with_
         }
         let operation = ended(services, &id, 240).await;
         succeeded(&operation);
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble is known").status;
         assert_eq!((status.quorum.voters, status.replicas), (to, to), "{}", story(&operation));
     }
 }
@@ -69,9 +69,9 @@ async fn an_ensemble_that_somebody_scaled_beside_the_panel_is_put_right_in_both_
 
     let beside = async |replicas: u16| {
         let patch = Patch::Merge(json!({"spec": {"replicas": replicas}}));
-        ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &patch).await.expect("the number");
+        ensemble.stateful_sets().patch(NAME, &PatchParams::default(), &patch).await.expect("replicas are patched");
         let pods = async || ensemble.pod_uids().await.len() == usize::from(replicas);
-        until("the pods are as many", 60, pods).await;
+        until("the pod count matches", 60, pods).await;
     };
     // Back to five: the two members return with their votes and data.
     beside(3).await;
@@ -95,8 +95,8 @@ async fn a_member_that_is_lost_is_scaled_away_and_its_vote_goes_in_the_same_comm
     // The pod is never recreated, because its claim is stuck on a finalizer that no controller handles.
     let finalizer = json!({"metadata": {"finalizers": ["example.org/nobody", "kubernetes.io/pvc-protection"]}});
     ensemble.claims().patch("data-zk-2", &PatchParams::default(), &Patch::Merge(finalizer)).await.expect("the claim");
-    ensemble.claims().delete("data-zk-2", &Default::default()).await.expect("it is marked");
-    ensemble.pods().delete("zk-2", &Default::default()).await.expect("the pod goes");
+    ensemble.claims().delete("data-zk-2", &Default::default()).await.expect("the claim is marked for deletion");
+    ensemble.pods().delete("zk-2", &Default::default()).await.expect("the pod is deleted");
     let lost = async || services.present.board.find(&name).is_some_and(|row| row.status.quorum.serving == 2);
     until("the voter is lost", 60, lost).await;
 
@@ -105,7 +105,7 @@ async fn a_member_that_is_lost_is_scaled_away_and_its_vote_goes_in_the_same_comm
         let operation = read(services, &id).await;
         operation.steps.iter().any(|record| matches!(record.step, Step::TakeVote { .. }) && record.state == StepState::Done)
     };
-    until("both votes are taken", 120, taken).await;
+    until("both voters are removed", 120, taken).await;
     let free = json!({"metadata": {"finalizers": null}});
     ensemble.claims().patch("data-zk-2", &PatchParams::default(), &Patch::Merge(free)).await.ok();
     let operation = ended(services, &id, 240).await;

@@ -68,7 +68,7 @@ async fn an_operator_is_made_by_the_form_and_removed_when_nothing_lives_by_it() 
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
     let (package, place) = (enabled(services).await, Place::new().await);
-    until("its namespace is known", 20, async || place.is_known(&panel).await).await;
+    until("the namespace is known", 20, async || place.is_known(&panel).await).await;
     let name = place.name("made");
 
     let form = format!("namespace={}&name={name}&topology=standard&project=middleware&watch={0}", place.namespace);
@@ -98,7 +98,7 @@ async fn an_operator_is_made_by_the_form_and_removed_when_nothing_lives_by_it() 
     assert!(outdated.contains("problem=plan_outdated") && outdated.contains("repository=saola.local"), "{outdated}");
     let made = TestPanel::leads_to(&panel.post("/packages/test/operator", &fields).await);
     assert_eq!(made, format!("/packages?done=create&operator={namespace}%2F{name}"));
-    println!("made and ready after {:?}", asked.elapsed());
+    println!("created and ready after {:?}", asked.elapsed());
     let known = row(services, &place, &name).unwrap();
     assert_eq!(
         (known.available.as_str(), known.package.as_str(), known.watches.as_slice()),
@@ -110,11 +110,11 @@ async fn an_operator_is_made_by_the_form_and_removed_when_nothing_lives_by_it() 
 
     place.declare_middleware().await;
     let blocked = format!("{namespace}/zk depend");
-    until("what lives by it is known", 20, async || panel.get(&remove).await.text().await.unwrap().contains(&blocked)).await;
+    until("the dependent is listed", 20, async || panel.get(&remove).await.text().await.unwrap().contains(&blocked)).await;
     let refused = TestPanel::leads_to(&panel.post(&remove, &[("reason", "CHG-61"), ("typed", &name), ("seen", "")]).await);
     assert!(refused.contains("problem=operator_blocked"), "{refused}");
     place.take_middleware_away().await;
-    until("nothing lives by it", 20, async || !panel.get(&remove).await.text().await.unwrap().contains(&blocked)).await;
+    until("the operator has no dependents", 20, async || !panel.get(&remove).await.text().await.unwrap().contains(&blocked)).await;
     let seen = hidden(&panel.get(&remove).await.text().await.unwrap(), "seen");
     let mistyped = TestPanel::leads_to(&panel.post(&remove, &[("reason", "CHG-61"), ("typed", "zk"), ("seen", &seen)]).await);
     assert!(mistyped.contains("problem=invalid"), "{mistyped}");
@@ -136,7 +136,7 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
     let services = &panel.panel.services;
     enabled(services).await;
     let (place, elsewhere) = (Place::new().await, Place::new().await);
-    until("its namespace is known", 20, async || place.is_known(&panel).await && elsewhere.is_known(&panel).await).await;
+    until("both namespaces are known", 20, async || place.is_known(&panel).await && elsewhere.is_known(&panel).await).await;
     let (admin, name) = (program(&panel, "admin", "test").await, place.name("ha"));
     let wanted = |place: &Place, name: &str| {
         json!({"namespace": place.namespace, "name": name, "topology": "highly-available", "repository": "saola.local", "watch": place.namespace,
@@ -151,7 +151,7 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
     println!("three pods ready after {:?}", asked.elapsed());
     assert_eq!(row(services, &place, &name).unwrap().available, "3/3");
 
-    assert_eq!(plan["warnings"], json!([]), "no other one acts there");
+    assert_eq!(plan["warnings"], json!([]), "no other operator watches the namespace");
     let mut second = wanted(&elsewhere, &place.name("second"));
     second["watch"] = json!(place.namespace);
     let (_, warned) = admin.post("/clusters/test/operators?dryRun=true", &second).await;
@@ -186,7 +186,7 @@ async fn second_operator_of_a_namespace_is_listed_as_waiting_for_the_first() {
     let (panel, _database) = signed_in().await;
     enabled(&panel.panel.services).await;
     let (place, elsewhere) = (Place::new().await, Place::new().await);
-    until("its namespace is known", 20, async || place.is_known(&panel).await && elsewhere.is_known(&panel).await).await;
+    until("both namespaces are known", 20, async || place.is_known(&panel).await && elsewhere.is_known(&panel).await).await;
     let admin = program(&panel, "admin", "test").await;
     let (first, second) = (place.name("first"), place.name("second"));
     let locks = kube::Api::<ConfigMap>::namespaced(members::kube().await, &place.namespace);
@@ -220,25 +220,26 @@ mod exclusive {
         let (panel, _database) = signed_in().await;
         let services = &panel.panel.services;
         let (before, place) = (enabled(services).await, Place::new().await);
-        until("its namespace is known", 20, async || place.is_known(&panel).await).await;
+        until("the namespace is known", 20, async || place.is_known(&panel).await).await;
         let (rest, name) = (program(&panel, "admin", "test").await, place.name("up"));
         let wanted =
             json!({"namespace": place.namespace, "name": name, "repository": "saola.local", "watch": place.namespace, "reason": "CHG-63"});
         assert_eq!(rest.post("/clusters/test/operators", &wanted).await.0, 201);
         let archive = tar_gz(&example("1.3.1-7.1.0"));
-        let (check, settled) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("it is clean");
+        let (check, settled) =
+            services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
         assert_eq!(settled, Settled::Done);
 
         let upgrade = format!("/clusters/test/operators/{}/{name}/upgrade", place.namespace);
         place.declare_stranger().await;
         let refused = async || rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await.1["blockedBy"].as_str().map(str::to_owned);
-        until("the stranger is known", 20, async || {
+        until("the foreign cluster is known", 20, async || {
             refused().await.is_some_and(|why| why.contains(&format!("{}/zk depend", place.namespace)))
         })
         .await;
         assert_eq!(rest.post(&upgrade, &json!({"reason": "CHG-63"})).await.0, 409);
         place.take_stranger_away().await;
-        until("the stranger is gone", 60, async || refused().await.is_none()).await;
+        until("the foreign cluster is gone", 60, async || refused().await.is_none()).await;
 
         let (_, plan) = rest.post(&format!("{upgrade}?dryRun=true"), &json!({})).await;
         assert_eq!(
@@ -249,21 +250,23 @@ mod exclusive {
         let asked = Instant::now();
         let (status, done) = rest.post(&upgrade, &json!({"reason": "CHG-63", "plan": plan["plan"]})).await;
         assert_eq!((status, done["state"].as_str()), (200, Some("done")), "{done}");
-        println!("upgraded, with its own fields, after {:?}", asked.elapsed());
+        println!("upgraded, with its custom fields, after {:?}", asked.elapsed());
         let known = row(services, &place, &name).unwrap();
         assert_eq!(
             (known.package.as_str(), known.watches.as_slice(), known.is_unfinished),
             (&*check.name, &[place.namespace.clone()][..], false)
         );
-        assert_eq!(place.watched_by(&name).await.as_deref(), Some(place.namespace.as_str()), "the pods are told so");
+        assert_eq!(place.watched_by(&name).await.as_deref(), Some(place.namespace.as_str()), "the pods have the setting");
 
         // Simulate a crash between the upgrade's two writes.
         let own = json!({"spec": {"template": {"spec": {"containers": [{"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": place.namespace}]}]}}}});
         let cut = json!({"metadata": {"annotations": {"menagerie.dev/kept-deployment": own.to_string()}}, "spec": {"deployment": null}});
         let api = objects("MiddlewareOperator", &place.namespace).await;
         api.patch(&name, &PatchParams::default(), &Patch::Merge(cut)).await.unwrap();
-        until("it is unfinished", 20, async || row(services, &place, &name).is_some_and(|row| row.is_unfinished && row.watches.is_empty()))
-            .await;
+        until("the upgrade is unfinished", 20, async || {
+            row(services, &place, &name).is_some_and(|row| row.is_unfinished && row.watches.is_empty())
+        })
+        .await;
         let deeds = row(services, &place, &name).unwrap().deeds;
         assert_eq!(deeds, [OperatorDeed::Restore, OperatorDeed::Remove]);
         let query =

@@ -163,8 +163,8 @@ async fn a_package_that_could_not_be_installed_is_healed() {
     let mut files = example("1.3.1-7.0.3");
     files.insert("baselines/broken.yaml".into(), "kind: [".into());
     let bad = publish_unchecked("1.3.1-7.0.3", &files).await;
-    until("its install has failed", 20, async || state(services, &bad) == Some(PackageState::Failed)).await;
-    assert_eq!(state(services, &before), Some(PackageState::Disabled), "what served before is taken away");
+    until("the install has failed", 20, async || state(services, &bad) == Some(PackageState::Failed)).await;
+    assert_eq!(state(services, &before), Some(PackageState::Disabled), "the previous package is disabled");
     let page = panel.get("/packages").await.text().await.unwrap();
     assert!(page.contains("baselines/broken.yaml") && page.contains(&format!("/packages/test/{bad}/heal")), "{page}");
 
@@ -188,30 +188,30 @@ async fn a_package_that_could_not_be_installed_takes_no_other_away_later() {
     let before = serving(services).await;
     let row = |name: &str| rows(services).into_iter().find(|row| row.name == name);
     let newer = tar_gz(&example("1.3.1-7.0.4"));
-    let (check, _) = services.publish_package(&admin(), "test", newer, ("a newer one", None)).await.expect("it is clean");
+    let (check, _) = services.publish_package(&admin(), "test", newer, ("a newer one", None)).await.expect("the package is valid");
     let good = check.name;
     let broken = Files::from([("baselines/broken.yaml".to_owned(), "kind: [".to_owned())]);
     let bad = publish_unchecked("1.3.1-7.0.5", &example("1.3.1-7.0.5").into_iter().chain(broken).collect()).await;
-    until("its install has failed", 20, async || state(services, &bad) == Some(PackageState::Failed)).await;
-    until("the one that served is known", 20, async || row(&good).is_some_and(|row| row.replaced.is_some())).await;
+    until("the install has failed", 20, async || state(services, &bad) == Some(PackageState::Failed)).await;
+    until("the replaced package is known", 20, async || row(&good).is_some_and(|row| row.replaced.is_some())).await;
     let rest = program(&panel, "admin", "test").await;
     let (_, plan) = rest.post(&format!("/clusters/test/packages/{bad}/heal?dryRun=true"), &json!({})).await;
-    assert_eq!(plan["writes"][1]["secret"], good.as_str(), "the one that served, although others use {before}: {plan}");
+    assert_eq!(plan["writes"][1]["secret"], good.as_str(), "the last enabled package, although others use {before}: {plan}");
 
     assert_eq!(change(&panel, &good, PackageDeed::Enable).await, Ok(Settled::Done));
     annotate(&bad, "menagerie.dev/test").await;
     tokio::time::sleep(LOOKED_AT).await;
-    assert_eq!((serving(services).await, state(services, &bad)), (good.clone(), Some(PackageState::Failed)), "it is not tried again");
+    assert_eq!((serving(services).await, state(services, &bad)), (good.clone(), Some(PackageState::Failed)), "the install is not retried");
 
     // Request the bad package and then the good one outside Menagerie, as the platform's CLI does.
     annotate(&bad, "middleware.cn/install").await;
-    until("it took the good one away", 20, async || state(services, &good) == Some(PackageState::Disabled)).await;
+    until("the good package is disabled", 20, async || state(services, &good) == Some(PackageState::Disabled)).await;
     annotate(&good, "middleware.cn/install").await;
-    until("the danger is told", 20, async || row(&bad).is_some_and(|row| row.threatens.as_ref() == Some(&good))).await;
+    until("the risk is reported", 20, async || row(&bad).is_some_and(|row| row.threatens.as_ref() == Some(&good))).await;
     let page = panel.get("/packages").await.text().await.unwrap();
     assert!(page.contains(&format!("and disables {good}.")), "{page}");
     assert_eq!(change(&panel, &bad, PackageDeed::Heal).await, Ok(Settled::Done));
-    assert_eq!((serving(services).await, state(services, &bad)), (good.clone(), None), "who serves goes on serving");
+    assert_eq!((serving(services).await, state(services, &bad)), (good.clone(), None), "the enabled package stays enabled");
 
     assert_eq!(change(&panel, &before, PackageDeed::Enable).await, Ok(Settled::Done));
     assert_eq!(change(&panel, &good, PackageDeed::Remove).await, Ok(Settled::Done));
@@ -264,14 +264,17 @@ async fn operators_and_actions_of_the_platform_are_shown_in_its_own_words_and_st
     assert_eq!(found(&listed).unwrap()["collected"], false, "{listed}");
 
     // The action stays listed after the platform garbage-collects it, even on a replica that never saw it.
-    until("it is kept", 20, async || services.store.kept_actions("test", 200).await.unwrap().iter().any(|kept| kept.name == action)).await;
+    until("the action is stored", 20, async || {
+        services.store.kept_actions("test", 200).await.unwrap().iter().any(|kept| kept.name == action)
+    })
+    .await;
     collect(&action).await;
-    until("it is known to be collected", 20, async || has_ended().is_some_and(|row| row.is_collected)).await;
+    until("the action is marked as collected", 20, async || has_ended().is_some_and(|row| row.is_collected)).await;
     let other = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
     other.sign_in().await;
     let reader = program(&other, "viewer", "test").await;
     let listed = async || found(&reader.get("/platform/actions").await.1);
-    until("another panel knows it", 30, async || listed().await.is_some_and(|item| item["collected"] == true)).await;
+    until("another replica lists the action", 30, async || listed().await.is_some_and(|item| item["collected"] == true)).await;
     assert_eq!(listed().await.unwrap()["state"], row.state.as_str());
     let page = panel.get("/packages").await.text().await.unwrap();
     assert!(page.contains("deleted since"), "{page}");

@@ -73,7 +73,7 @@ async fn an_import_a_measurement_and_a_restore_fail_with_their_session_and_end_w
 
     let backups = format!("/ensembles/{name}/backups");
     until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-    until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+    until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
     let made = admin.get(&backups).await.1["items"][0]["at"].take();
     let mut deletes = client.new_multi_writer();
     paths.iter().rev().for_each(|path| deletes.add_delete(path, None).unwrap());

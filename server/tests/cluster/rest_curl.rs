@@ -52,7 +52,7 @@ async fn the_command_of_a_plan_page_creates_scales_and_restarts_and_rest_pauses_
     let ci = program(&panel, "operator", &format!("test/{namespace}")).await;
     let knows =
         async || ci.get("/offer").await.1["clusters"][0]["namespaces"].as_array().is_some_and(|all| all.contains(&json!(namespace)));
-    until("the namespace is on offer", 30, knows).await;
+    until("the namespace is offered", 30, knows).await;
 
     let form = format!(
         "cluster=test&namespace={namespace}&name=zk&members=1&version=3.9.4&cpu=20m&memory=256Mi&heap_mb=96&storage=100Mi&storage_class=&review=yes"
@@ -85,7 +85,7 @@ async fn the_command_of_a_plan_page_creates_scales_and_restarts_and_rest_pauses_
     assert_eq!(ci.post(&format!("/operations/{id}/abort"), &json!({})).await.0, 202);
     reaches(&ci, id, "aborted").await;
     let free = async || run(&ci, &panel, &command).await["kind"] != "busy";
-    until("the ensemble is free again", 10, free).await;
+    until("the ensemble is unlocked", 10, free).await;
     let outdated = run(&ci, &panel, &command).await;
-    assert_eq!(outdated["kind"], "plan_outdated", "a plan that was read before is not done after: {outdated}");
+    assert_eq!(outdated["kind"], "plan_outdated", "a stale plan is refused: {outdated}");
 }

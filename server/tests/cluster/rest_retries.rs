@@ -58,12 +58,12 @@ async fn a_retried_create_makes_one_ensemble_also_at_once_and_after_the_panel_st
     let anew = TestPanel::start(config(&database.url(), vec![nowhere.cluster()])).await;
     let ci = ci.at(&anew.url);
     let (status, again) = create(&ci, namespace, "create-1").await;
-    assert_eq!((status, &again["id"]), (202, &id), "another panel gives the answer of the first");
+    assert_eq!((status, &again["id"]), (202, &id), "another replica replays the response");
     let (status, reused) =
         told(ci.ask("POST", "/ensembles").header("idempotency-key", "create-1").json(&json!({})).send().await.unwrap()).await;
     assert_eq!((status, reused["kind"].as_str()), (422, Some("idempotency_key_reused")));
     let (status, other) = create(&ci, namespace, "create-2").await;
-    assert!([409, 422].contains(&status), "under another key it is another create, which finds the first: {other}");
+    assert!([409, 422].contains(&status), "a create with a new key conflicts with the first: {other}");
 
     let address = format!("/operations/{}", id.as_str().unwrap());
     for _ in 0..600 {

@@ -64,22 +64,25 @@ async fn what_somebody_does_below_a_middleware_is_named_and_nothing_is_written_o
     let gone: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::PackageGone { .. });
     let of_package = |package: &str| json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
     patch(&middlewares, of_package("zookeeper-never-was")).await;
-    until("a package that is not there is named", 60, async || named(services, &name, gone).is_some()).await;
+    until("the missing package is reported", 60, async || named(services, &name, gone).is_some()).await;
     let trouble = OwnerTrouble::PackageGone { object: "Middleware zk".into(), package: "zookeeper-never-was".into() };
     assert_eq!(named(services, &name, gone), Some(trouble));
     assert!(is_in_the_way(services, &name, gone).await);
     let delete = services.plan(&admin(), &name, &Intent::Delete { volumes: true }).await.expect("a plan");
-    assert!(matches!(delete.obstacle(), Some(GuardFact::OwnerTroubled { trouble }) if gone(trouble)), "its finalizer would never end");
+    assert!(
+        matches!(delete.obstacle(), Some(GuardFact::OwnerTroubled { trouble }) if gone(trouble)),
+        "its finalizer would never be removed"
+    );
     patch(&middlewares, of_package(&package)).await;
-    until("it is there", 30, async || named(services, &name, gone).is_none()).await;
+    until("the package is found", 30, async || named(services, &name, gone).is_none()).await;
 
     patch(&middlewares, json!({"spec": {"parameters": {"config": {"syncLimit": 12}}}})).await;
     let clusters = clusters(&ensemble);
     let sync_limit = async || clusters.get("zk").await.ok()?.data["spec"]["config"]["syncLimit"].as_i64();
-    until("the setting has gone down", 30, async || sync_limit().await == Some(12)).await;
+    until("the setting reaches the ZookeeperCluster", 30, async || sync_limit().await == Some(12)).await;
     let edited: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::EditedBelow { .. });
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 13}}})).await;
-    until("an edit below is named", 60, async || named(services, &name, edited).is_some()).await;
+    until("the manual edit is reported", 60, async || named(services, &name, edited).is_some()).await;
     let field = EditedField { field: "config.syncLimit".into(), declared: "12".into(), has: "13".into() };
     let trouble = OwnerTrouble::EditedBelow { object: "ZookeeperCluster zk".into(), above: "Middleware zk".into(), fields: vec![field] };
     assert_eq!(named(services, &name, edited), Some(trouble));
@@ -90,9 +93,9 @@ async fn what_somebody_does_below_a_middleware_is_named_and_nothing_is_written_o
     // The platform recreates a deleted ZookeeperCluster immediately, but all members stop with the old one.
     let uid = clusters.get("zk").await.unwrap().metadata.uid;
     clusters.delete("zk", &DeleteParams::default()).await.expect("the cluster is deleted");
-    until("it is made anew", 30, async || clusters.get("zk").await.is_ok_and(|made| made.metadata.uid != uid)).await;
+    until("the cluster is recreated", 30, async || clusters.get("zk").await.is_ok_and(|made| made.metadata.uid != uid)).await;
     let record: fn(&OwnerTrouble) -> bool = |trouble| matches!(trouble, OwnerTrouble::RecordInTheWay { .. });
-    until("the record in its way is named", 240, async || named(services, &name, record).is_some()).await;
+    until("the stale record is reported", 240, async || named(services, &name, record).is_some()).await;
     assert!(is_in_the_way(services, &name, record).await);
 }
 
@@ -130,10 +133,10 @@ async fn what_an_operator_makes_once_more_for_an_object_that_is_gone_is_no_ensem
     };
     until("the others are shown", 30, async || shown() == ["zk-foreign", "zk-plain"]).await;
     tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(sets.get("zk").await.is_ok(), "it is still there");
+    assert!(sets.get("zk").await.is_ok(), "the StatefulSet still exists");
     assert_eq!(shown(), ["zk-foreign", "zk-plain"]);
     for name in ["zk", "zk-plain", "zk-foreign"] {
         let let_go = Patch::Merge(json!({"metadata": {"finalizers": null}}));
-        sets.patch(name, &PatchParams::default(), &let_go).await.expect("its finalizer is taken off");
+        sets.patch(name, &PatchParams::default(), &let_go).await.expect("the finalizer is removed");
     }
 }

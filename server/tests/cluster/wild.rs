@@ -168,7 +168,7 @@ async fn a_person_hides_what_is_no_ensemble_and_shows_it_again() {
         assert_eq!(TestPanel::leads_to(&panel.post(&address, &[("reason", "not ours")]).await), "/objects");
     };
     declare(ObjectDeed::Hide).await;
-    panel.until("it is off the list", async || panel.panel.services.present.board.find(&name).is_none()).await;
+    panel.until("the ensemble is hidden", async || panel.panel.services.present.board.find(&name).is_none()).await;
     assert!(panel.get("/objects").await.text().await.unwrap().contains("Hidden by its label."));
     declare(ObjectDeed::Show).await;
     until(&panel, &name, |status| status.health == Health::Serves).await;

@@ -57,13 +57,13 @@ async fn config(members: &Members) -> EnsembleConfig {
         }
         tokio::time::sleep(std::time::Duration::from_millis(200)).await;
     }
-    panic!("nobody tells the configuration");
+    panic!("no member returned the configuration");
 }
 
 /// Waits for a single leader, and returns its ID and those of the other members.
 async fn led(members: &Members) -> (u8, Vec<u8>) {
     let leads = |answer: &Answer| matches!(answer, Answer::Serving { mode: Mode::Leader, .. });
-    until("one leads", 30, async || members.answers().await.iter().filter(|answer| leads(answer)).count() == 1).await;
+    until("there is one leader", 30, async || members.answers().await.iter().filter(|answer| leads(answer)).count() == 1).await;
     let leader = members.answers().await.iter().position(leads).unwrap() as u8 + 1;
     (leader, (1..=members.addresses.len() as u8).filter(|myid| *myid != leader).collect())
 }
@@ -85,7 +85,7 @@ async fn several_join_and_leave_in_one_commit_also_with_the_leader_among_them() 
         let (stays, leaving) = (others[0], [leader, others[1]]);
         let answer = user.remove_voters(&leaving, three.version).await;
         assert!(answer.as_ref().err().is_none_or(|error| !error.is_answer() && error.passes()), "{version}: {answer:?}");
-        assert_eq!(config(&members).await.voters(), [stays], "{version}: the change was made");
+        assert_eq!(config(&members).await.voters(), [stays], "{version}: the change was applied");
         assert_eq!(led(&members).await.0, stays);
         members.end().await;
     }

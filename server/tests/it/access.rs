@@ -132,7 +132,7 @@ async fn an_administrator_of_a_part_binds_roles_there_and_nowhere_else() {
         assert!(answer.contains("problem=forbidden"), "{scope}: {answer}");
     }
     let page = jonas.read("/access").await;
-    assert!(page.contains("test/orders/zk") && !page.contains("· everything"), "bindings beyond his part are not shown");
+    assert!(page.contains("test/orders/zk") && !page.contains("· everything"), "bindings outside the scope are not shown");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -164,7 +164,7 @@ async fn a_new_secret_is_in_the_answer_and_nowhere_else() {
         .unwrap();
     assert_eq!(stored, 0);
     let twice = panel.post("/access/tokens", &[("name", "ci"), ("role", "viewer"), ("scope", "*"), ("days", "30")]).await;
-    assert!(TestPanel::leads_to(&twice).contains("problem=invalid"), "one live token has the name");
+    assert!(TestPanel::leads_to(&twice).contains("problem=invalid"), "active tokens have unique names");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -182,11 +182,11 @@ async fn what_is_wrong_in_a_form_of_access_is_named_and_nothing_typed_is_lost() 
         assert_eq!(page.status(), StatusCode::UNPROCESSABLE_ENTITY, "{field}");
         let text = page.text().await.unwrap();
         assert!(text.contains(&format!("{field}:")), "{field}");
-        assert!(text.contains(&format!("value=\"{}\"", form[3].1)), "what was typed is there: {field}");
+        assert!(text.contains(&format!("value=\"{}\"", form[3].1)), "the input is preserved: {field}");
     }
     let form = AccountForm { name: "ci".into(), kind: "service".into(), ..Default::default() };
     let (id, fresh) = panel.panel.services.add_account(&actor::admin("admin"), &form).await.unwrap();
-    assert!(fresh.is_none(), "a program has no password");
+    assert!(fresh.is_none(), "a service account has no password");
     let days = TokenForm { name: "x".into(), role: "viewer".into(), scope: "*".into(), days: "366".into(), account: id.0 };
     assert_eq!(panel.panel.services.create_token(&actor::admin("admin"), &days).await.unwrap_err().kind.key(), "invalid");
 }

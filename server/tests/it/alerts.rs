@@ -37,15 +37,15 @@ async fn receivers_that_are_slow_refuse_or_answer_nonsense_are_tried_again_and_h
     limit(&admin, 0).await;
     let last =
         async |name: &str| items(&admin, "/alert-deliveries").await.into_iter().find(|one| one["receiver"] == name).unwrap_or_default();
-    until("the slowest has failed", 180, async || last("slow").await["failure"] == "no response in time").await;
-    until("one is tried again", 120, async || last("refusing").await["attempts"].as_u64() > Some(1)).await;
+    until("the slow receiver times out", 180, async || last("slow").await["failure"] == "no response in time").await;
+    until("a delivery is retried", 120, async || last("refusing").await["attempts"].as_u64() > Some(1)).await;
     for (name, failure) in [("babbling", "unreadable response"), ("closed", "connection failed"), ("refusing", "refused with status 503")] {
         assert_eq!(last(name).await["failure"], failure);
     }
     refusing.status.store(200, Ordering::SeqCst);
-    until("it arrives", 120, async || last("refusing").await["failure"].is_null()).await;
+    until("the delivery succeeds", 120, async || last("refusing").await["failure"].is_null()).await;
     let id = last("refusing").await["id"].clone();
-    assert!(refusing.heard().iter().all(|(headers, _)| id == headers["webhook-id"].to_str().unwrap()), "it can tell a repetition");
+    assert!(refusing.heard().iter().all(|(headers, _)| id == headers["webhook-id"].to_str().unwrap()), "retries have the same ID");
     assert_eq!(sound.states(), ["firing"]);
 
     let test = async |name: &str| admin.post(&format!("/alert-receivers/{name}/test"), &json!({})).await.1["failure"].clone();

@@ -37,7 +37,7 @@ async fn a_file_is_there_whole_or_not_at_all() {
         archive.remove("a/file").await.and(archive.remove("a/file").await).unwrap();
         assert!(is_missing().await, "{archive}");
     }
-    assert_eq!(std::fs::read_dir(folder.path().join("a")).unwrap().count(), 0, "no part stays");
+    assert_eq!(std::fs::read_dir(folder.path().join("a")).unwrap().count(), 0, "no partial file remains");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -52,9 +52,9 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
     let admin = admin.at(&replica.url);
     let listed = async || admin.get(&format!("{address}/backups")).await.1["items"][0].clone();
     until("there is a backup", 180, async || listed().await["state"] == "done").await;
-    assert_eq!((&listed().await["znodes"], &listed().await["denied"]), (&json!(4), &json!(0)), "the root, and what lasts");
-    replica.until("its page says so", async || replica.get(&address).await.text().await.unwrap().contains("/backup?at=")).await;
-    assert_eq!(editor.at(&replica.url).get(&format!("{address}/backup")).await.0, 403, "it has what credentials open");
+    assert_eq!((&listed().await["znodes"], &listed().await["denied"]), (&json!(4), &json!(0)), "the root and the persistent znodes");
+    replica.until("the page links to the backup", async || replica.get(&address).await.text().await.unwrap().contains("/backup?at=")).await;
+    assert_eq!(editor.at(&replica.url).get(&format!("{address}/backup")).await.0, 403, "a backup holds ACL-protected data");
 
     let file = folder.path().join("downloaded");
     let answer = admin.ask("GET", &format!("{address}/backup")).send().await.unwrap();
@@ -68,7 +68,7 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
     assert!(code == 0 && said.starts_with("created 3, replaced 0, unchanged 1"), "{code} {said}");
     assert_eq!(owner.get_data("/app/secret/below").await.unwrap().0, "\u{1}ü".as_bytes());
     let stranger = connector().connect(&ensemble.client_address().await).await.unwrap();
-    assert!(stranger.get_data("/app/secret").await.is_err(), "its ACL came back, too");
+    assert!(stranger.get_data("/app/secret").await.is_err(), "the ACL was restored too");
 
     // ZooKeeper's own snapshot works if the root is open. A restricted root needs a credential that the caller may use.
     let snapshot = async || admin.ask("GET", &format!("{address}/snapshot")).send().await.unwrap();
@@ -80,7 +80,7 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
     assert!(snapshot().await.text().await.unwrap().contains("doesn't allow a snapshot"));
     let credential = json!({"kind": "digest", "name": "app", "password": "open-sesame", "scope": "test", "usedFor": "admin"});
     assert_eq!(admin.post("/credentials", &credential).await.0, 201);
-    replica.until("the credential opens it", async || snapshot().await.status() == 200).await;
+    replica.until("the credential allows a snapshot", async || snapshot().await.status() == 200).await;
     assert!(admin.get("/audit").await.1.to_string().contains("take_snapshot"));
 }
 
@@ -95,9 +95,9 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
     let begun = async |span, minutes| store.begin_backup(&claim(span, minutes), at(minutes - 10)).await.unwrap();
     assert_eq!([begun(1, 0).await, begun(1, 1).await, begun(1, 11).await], [true, false, true]);
     let noted = async |span, minutes, state| store.note_backup(&claim(span, minutes), at(minutes), &backup(state, minutes)).await.unwrap();
-    assert!(!noted(1, 0, BackupState::Done).await, "it is another's now");
+    assert!(!noted(1, 0, BackupState::Done).await, "another replica holds the claim");
     assert!(noted(1, 11, BackupState::Failed { why: "no space".into() }).await);
-    assert!(!begun(1, 12).await && begun(1, 22).await, "what failed is tried again after a while");
+    assert!(!begun(1, 12).await && begun(1, 22).await, "a failed backup is retried after a delay");
     assert!(noted(1, 22, BackupState::Done).await && !begun(1, 99).await);
 
     for span in 2..=4 {
@@ -114,7 +114,7 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
     assert!(begun(5, 500).await);
     for (minutes, state) in [(502, "running"), (504, "failed")] {
         store.sweep_backups(at(minutes)).await.unwrap();
-        assert_eq!(store.backups(&name).await.unwrap()[0].state.key(), state, "nothing runs for ever");
+        assert_eq!(store.backups(&name).await.unwrap()[0].state.key(), state, "a stalled backup eventually fails");
     }
 }
 
@@ -141,13 +141,13 @@ async fn a_backup_in_a_bucket_is_restored_only_into_an_empty_ensemble_and_compar
     let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
     let mut made = Vec::new();
     for _ in 0..2 {
-        until("one begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+        until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
         let is_alone = |all: &[Backup]| matches!(all, [Backup { state: BackupState::Done, znodes: 4_003, .. }]);
-        until("it is the only one", 120, async || is_alone(&database.store.backups(&old.name()).await.unwrap())).await;
+        until("only the new backup remains", 120, async || is_alone(&database.store.backups(&old.name()).await.unwrap())).await;
         made.push(database.store.backups(&old.name()).await.unwrap()[0].at);
     }
     let archive = panel.panel.services.archive.as_ref().unwrap();
-    assert!(archive.get(&format!("{from}/{}", Backup::file(made[0]))).await.is_err(), "the old file went with its row");
+    assert!(archive.get(&format!("{from}/{}", Backup::file(made[0]))).await.is_err(), "the old file was deleted with its row");
     let refused = admin.get(&format!("/ensembles/{into}/snapshot")).await.1;
     assert!(refused.to_string().contains("Snapshots are turned off"), "{refused}");
 
@@ -171,7 +171,7 @@ async fn a_backup_in_a_bucket_is_restored_only_into_an_empty_ensemble_and_compar
     let page = panel.get(&backups).await.text().await.unwrap();
     assert!(page.contains("Different from the backup: 1 znode. Identical: 4,001 znodes."), "{page}");
     assert_eq!(target.get_data("/app/3999").await.unwrap().0, b"/app/3999");
-    assert_eq!(target.check_stat("/zookeeper-operator").await.unwrap(), None, "an operator's record is of one ensemble");
+    assert_eq!(target.check_stat("/zookeeper-operator").await.unwrap(), None, "operator metadata is not restored");
     let again = panel.post(&format!("{backups}/restore"), &[("into", &into), ("reason", "again")]).await;
     assert!(panel.get(&TestPanel::leads_to(&again)).await.text().await.unwrap().contains("is not empty"));
 }

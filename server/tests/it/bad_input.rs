@@ -107,7 +107,7 @@ async fn a_second_confirmation_meets_the_operation_that_runs() {
     let refused = TestPanel::leads_to(&panel.post(&address, &confirm).await);
     let page = panel.get(&refused).await;
     assert_eq!(page.status(), StatusCode::CONFLICT, "{refused}");
-    assert!(text(page).await.contains(&running), "the running operation is a link away");
+    assert!(text(page).await.contains(&running), "the page links to the running operation");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -132,9 +132,9 @@ async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_
         assert!(TestPanel::leads_to(&open(pasted).await).ends_with("/znodes?path=%2Fblob"), "{pasted}");
     }
     client.create("/a\u{202e}b", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
-    assert!(text(open("/").await).await.contains(r">a\u{202e}b<"), "a name does not turn its row around");
+    assert!(text(open("/").await).await.contains(r">a\u{202e}b<"), "a right-to-left override in a name is escaped");
     let searched = open("no-slash").await;
-    assert!(TestPanel::leads_to(&searched).contains("/znodes/find?text=no-slash"), "what is no path is searched for");
+    assert!(TestPanel::leads_to(&searched).contains("/znodes/find?text=no-slash"), "input that is not a path starts a search");
     for gone in ["/no/such", &"/x".repeat(256)] {
         assert_eq!(open(gone).await.status(), StatusCode::NOT_FOUND, "{gone:.20}");
     }
@@ -160,7 +160,7 @@ async fn a_cluster_whose_api_server_does_not_answer_leaves_the_others_usable() {
     serves(&panel.panel.services, &ensemble.name()).await;
 
     let fleet = text(panel.get("/").await).await;
-    assert!(fleet.contains(&ensemble.namespace), "the other cluster's ensembles are there");
+    assert!(fleet.contains(&ensemble.namespace), "the other cluster's ensembles are listed");
     let plan = panel.get(&format!("/ensembles/test/{}/zk/restart", ensemble.namespace)).await;
     assert_eq!(plan.status(), StatusCode::OK);
     let form: Vec<(String, String)> = typed("cluster", "silent");
@@ -168,5 +168,5 @@ async fn a_cluster_whose_api_server_does_not_answer_leaves_the_others_usable() {
     sent.extend([("review", "yes"), ("reason", "CHG-9"), ("fingerprint", "")]);
     let refused = panel.get(&TestPanel::leads_to(&panel.post("/create", &sent).await)).await;
     assert_eq!(refused.status(), StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(input(&text(refused).await, "cluster").contains("aria-invalid=\"true\""), "a silent cluster is not offered");
+    assert!(input(&text(refused).await, "cluster").contains("aria-invalid=\"true\""), "an unreachable cluster is not offered");
 }

@@ -52,7 +52,7 @@ async fn below_a_path_every_address_begins_with_it() {
         answer = until_known().await;
     }
     assert_eq!(answer.0, "/a/menagerie/audit?open=3");
-    assert!(answer.1.unwrap().contains("Path=/a/menagerie"), "other programs of that host do not see it");
+    assert!(answer.1.unwrap().contains("Path=/a/menagerie"), "the cookie is hidden from other applications on the host");
     let audit = page(&client, &format!("{below}/audit")).await;
     assert!(audit.contains("href=\"/a/menagerie/operations\""), "{audit}");
     let document: serde_json::Value = client.get(format!("{below}/api/v1/openapi.json")).send().await.unwrap().json().await.unwrap();

@@ -22,10 +22,10 @@ fn the_compiled_probes_are_what_their_source_makes() {
         .args(["--release", "8", "-g:none", "-Xlint:-options", "-d"])
         .args([made.path(), &folder.join("Probes.java")])
         .output()
-        .expect("a JDK, which the images need, too");
+        .expect("a JDK is installed (building the images also needs one)");
     assert!(compiler.status.success(), "{}", String::from_utf8_lossy(&compiler.stderr));
     let read = |path: std::path::PathBuf| std::fs::read(path).unwrap();
-    assert!(read(made.path().join("Probes.class")) == read(folder.join("Probes.class")), "compile Probes.java anew");
+    assert!(read(made.path().join("Probes.class")) == read(folder.join("Probes.class")), "recompile Probes.java");
 }
 
 #[tokio::test]
@@ -38,6 +38,6 @@ async fn a_bundle_names_no_user_where_the_cluster_chooses_them() {
     let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
     let namespaces: Api<Namespace> = Api::all(site.client.clone());
     namespaces.patch(&site.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
-    site.until("a bundle without users", async || (!names_user()).then_some(())).await;
+    site.until("a bundle without runAsUser", async || (!names_user()).then_some(())).await;
     site.remove().await;
 }

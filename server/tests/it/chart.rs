@@ -31,5 +31,5 @@ async fn an_api_server_accepts_all_that_the_chart_can_make_and_openshift_is_told
     }
     assert_eq!(objects.matches("runAsUser").count(), 2);
     let (objects, _) = tried(&values, &["--api-versions", "security.openshift.io/v1"]);
-    assert!(!objects.contains("runAsUser") && !objects.contains("fsGroup"), "OpenShift refuses pods that name users of their own");
+    assert!(!objects.contains("runAsUser") && !objects.contains("fsGroup"), "OpenShift refuses pods that set their own user IDs");
 }

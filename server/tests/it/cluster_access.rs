@@ -26,7 +26,7 @@ async fn lets_in(cluster: &Cluster) {
         let state = cluster.state();
         state.ready && state.no_access.is_none() && state.silent_since.is_none()
     };
-    until("the cluster is read", 60, open).await;
+    until("the cluster is accessible", 60, open).await;
 }
 
 #[tokio::test]
@@ -36,7 +36,7 @@ async fn a_kubeconfig_that_comes_late_or_with_a_token_that_has_ended_is_taken_on
     let (cluster, watching) = watched(path.clone(), Route::Auto, None).await;
     keeps_out(&cluster, NoAccess::File(path.display().to_string())).await;
     fs::write(&path, "users: [{name: u, user: {token: {secret: yes}}}]").unwrap();
-    keeps_out(&cluster, NoAccess::Unusable("the kubeconfig is no valid one (line 1)".into())).await;
+    keeps_out(&cluster, NoAccess::Unusable("the kubeconfig is invalid (line 1)".into())).await;
     let ended = changed_kubeconfig(|access| access.auth_infos[0].auth_info.as_mut().unwrap().token = Some("ended".to_owned().into()));
     fs::copy(ended.path(), &path).unwrap();
     keeps_out(&cluster, NoAccess::Refused).await;
@@ -69,7 +69,7 @@ async fn a_program_that_signs_in_may_be_missing_fail_or_take_long_and_holds_up_n
     keeps_out(&cluster, ended(ProgramEnd::Hangs)).await;
     let asked = std::time::Instant::now();
     tokio::time::sleep(Duration::from_millis(100)).await;
-    assert!(asked.elapsed() < Duration::from_secs(2), "everybody waited for the program");
+    assert!(asked.elapsed() < Duration::from_secs(2), "the plugin blocked the runtime");
     lets_in(&cluster).await;
     watching.abort();
 }

@@ -25,7 +25,7 @@ async fn over_a_wire() -> (Wire, Arc<Cluster>, JoinHandle<()>, NamedTempFile) {
 }
 
 async fn sees(site: &Site, cluster: &Cluster, replicas: u16) {
-    let what = format!("{replicas} wanted members");
+    let what = format!("{replicas} desired members");
     let now = menagerie_model::Timestamp::from_ms(0);
     let seen = async || cluster.observe(&site.namespace, "zk-opted", now).pop().filter(|seen| seen.replicas == replicas).map(drop);
     site.until(&what, seen).await;
@@ -41,14 +41,14 @@ async fn a_cluster_that_is_cut_off_is_silent_keeps_what_it_knew_and_heals() {
     assert_eq!(cluster.silent_since(), None);
 
     wire.becomes(Mode::Cut);
-    site.until("silence", async || cluster.silent_since()).await;
+    site.until("the cluster is unreachable", async || cluster.silent_since()).await;
     site.write(&OPTED_IN.replace("zk-opted", "zk-later")).await;
-    assert!(!cluster.observe(&site.namespace, "zk-opted", menagerie_model::Timestamp::from_ms(0)).is_empty(), "what it knew is gone");
+    assert!(!cluster.observe(&site.namespace, "zk-opted", menagerie_model::Timestamp::from_ms(0)).is_empty(), "the cache was lost");
 
     wire.becomes(Mode::Whole);
-    site.until("the end of the silence", async || cluster.silent_since().is_none().then_some(())).await;
+    site.until("the cluster is reachable", async || cluster.silent_since().is_none().then_some(())).await;
     let later = cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop();
-    assert!(later.is_some(), "it heals without what it missed");
+    assert!(later.is_some(), "a change during the outage was missed");
     site.remove().await;
 }
 
@@ -64,9 +64,9 @@ async fn watches_that_died_quietly_are_made_anew_within_a_minute() {
     site.write(&OPTED_IN.replace("zk-opted", "zk-later")).await;
     let sees_later = || !cluster.observe(&site.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).is_empty();
     tokio::time::sleep(Duration::from_secs(3)).await;
-    assert!(!sees_later(), "the wire still carries what it forgot");
+    assert!(!sees_later(), "the proxy still forwards stalled connections");
     while !sees_later() {
-        assert!(forgotten_at.elapsed() < Duration::from_mins(1), "a watch that died quietly is still believed");
+        assert!(forgotten_at.elapsed() < Duration::from_mins(1), "the stalled watch was not restarted");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
     site.remove().await;
@@ -78,9 +78,9 @@ async fn a_cluster_that_takes_connections_and_says_nothing_is_silent_too() {
     let (wire, cluster, _watching, _kubeconfig) = over_a_wire().await;
     site.until("readiness", async || cluster.state().ready.then_some(())).await;
     wire.becomes(Mode::Hang);
-    site.until("silence", async || cluster.silent_since()).await;
+    site.until("the cluster is unreachable", async || cluster.silent_since()).await;
     wire.becomes(Mode::Whole);
-    site.until("the end of the silence", async || cluster.silent_since().is_none().then_some(())).await;
+    site.until("the cluster is reachable", async || cluster.silent_since().is_none().then_some(())).await;
     site.remove().await;
 }
 
@@ -91,7 +91,7 @@ async fn a_cluster_that_never_answered_is_silent_and_stops_nobody() {
     let started_at = Instant::now();
     let (cluster, watching) = watched(PathBuf::from(file.path()), Route::Auto, None).await;
     while cluster.silent_since().is_none() {
-        assert!(started_at.elapsed() < Duration::from_secs(60), "it never noticed the silence");
+        assert!(started_at.elapsed() < Duration::from_secs(60), "the cluster was never marked unreachable");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     assert!(!cluster.state().ready);

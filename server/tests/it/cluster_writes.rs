@@ -25,12 +25,12 @@ async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
     let cluster = &site.cluster;
     site.write(include_str!("../fixtures/opted_in.yaml")).await;
     // Retry, because the controller may still be updating the new object's status, which makes the resource version stale.
-    site.until("a write that is not late", async || {
+    site.until("a write that is not stale", async || {
         let seen = cluster.replicas_of(&site.namespace, "zk-opted").await.unwrap().unwrap();
         cluster.set_replicas(&site.namespace, "zk-opted", 1, &seen.resource_version, true).await.ok()
     })
     .await;
-    assert_eq!(cluster.replicas_of(&site.namespace, "zk-opted").await.unwrap().unwrap().replicas, 0, "a dry run wrote");
+    assert_eq!(cluster.replicas_of(&site.namespace, "zk-opted").await.unwrap().unwrap().replicas, 0, "a dry run changed the replica count");
 
     let stale = cluster.set_replicas(&site.namespace, "zk-opted", 1, "1", false).await;
     assert!(matches!(stale, Err(WriteError::Conflict { .. })), "{stale:?}");
@@ -52,13 +52,13 @@ async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
     Api::<Namespace>::all(site.client.clone()).delete(&elsewhere.namespace, &DeleteParams::default()).await.unwrap();
 
     cluster.apply_bundle(&site.name("zk-one"), &spec(1), false).await.unwrap();
-    let seen = site.until("its pod", async || site.seen_whole("zk-one").filter(|seen| !seen.members.is_empty())).await;
+    let seen = site.until("the ensemble's pod", async || site.seen_whole("zk-one").filter(|seen| !seen.members.is_empty())).await;
     let (pod, uid) = (seen.members[0].pod.clone(), seen.members[0].facts.clone().unwrap().uid);
     let another = "00000000-0000-0000-0000-000000000000";
     assert_eq!(cluster.delete_pod(&site.namespace, &pod, another, false).await.unwrap(), Deleted::Another);
     assert_eq!(cluster.delete_pod(&site.namespace, "zk-one-7", another, false).await.unwrap(), Deleted::Absent);
     assert_eq!(cluster.delete_pod(&site.namespace, &pod, &uid, true).await.unwrap(), Deleted::Marked);
-    assert_eq!(site.seen("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted");
+    assert_eq!(site.seen("zk-one").unwrap().members[0].facts.clone().unwrap().uid, uid, "a dry run deleted the pod");
     site.remove().await;
 }
 
@@ -70,7 +70,7 @@ async fn eviction_spares_a_pod_with_another_uid() {
     let pod =
         json!({"metadata": {"name": "waiting"}, "spec": {"nodeSelector": {"no": "node"}, "containers": [{"name": "a", "image": "a"}]}});
     let uid = ensemble.pods().create(&PostParams::default(), &serde_json::from_value(pod).unwrap()).await.unwrap().metadata.uid.unwrap();
-    until("the ensemble is seen", 60, async || !cluster.observe(&ensemble.namespace, "zk", Clock.now()).is_empty()).await;
+    until("the ensemble is discovered", 60, async || !cluster.observe(&ensemble.namespace, "zk", Clock.now()).is_empty()).await;
 
     let evict = async |uid| cluster.evict_pod(&ensemble.namespace, "zk", "waiting", uid).await.unwrap();
     assert_eq!(evict("00000000-0000-0000-0000-000000000000").await, Evicted::Gone(Deleted::Another));

@@ -19,7 +19,7 @@ async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_somet
     let (panel, _database) = signed_in().await;
     let name = format!("test/{}/zk", shared.namespace);
     let shell = Shell::new(&panel.url, &program(&panel, "viewer", &format!("test/{}", shared.namespace)).await.secret);
-    panel.until("it serves", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;
+    panel.until("the ensemble is serving", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;
 
     let (code, table) = shell.says(&["ensembles", "list"]).await;
     assert_eq!((code, table.lines().count()), (0, 2), "{table}");
@@ -46,7 +46,7 @@ async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_somet
     let (code, unknown) = Shell::new(&panel.url, "mng_forged").says(&["ensembles", "list"]).await;
     assert_eq!((code, unknown.contains("(token_refused)")), (3, true), "{unknown}");
     let (code, _) = shell.piped(&["ensembles", "list"], "true").await;
-    assert_eq!(code, 0, "who stops reading is no failure");
+    assert_eq!(code, 0, "a closed pipe is not a failure");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -66,7 +66,7 @@ async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
     let (code, silent) = shell.says(&["restart", &name, "--plan", &fingerprint]).await;
     assert_eq!((code, silent.contains("Field: reason")), (3, true), "{silent}");
     let (code, blocked) = shell.says(&["plan", "scale", &name, "--members", "3"]).await;
-    assert_eq!(code, 3, "a plan that is blocked is no yes: {blocked}");
+    assert_eq!(code, 3, "a blocked plan exits with an error: {blocked}");
     let (code, blocked) = shell.says(&["scale", &name, "--members", "3", "--reason", "test"]).await;
     assert_eq!((code, blocked.contains("(blocked)")), (3, true), "{blocked}");
 
@@ -79,7 +79,7 @@ async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
     assert_eq!((code, still.contains("still ")), (7, true), "{still}");
     let (code, ended) = shell.says(&["operations", "wait", &id]).await;
     assert_eq!((code, ended.contains("restart") && ended.contains("succeeded")), (0, true), "{ended}");
-    assert_eq!(shell.says(&["operations", "pause", &id]).await.0, 5, "too late is a conflict");
+    assert_eq!(shell.says(&["operations", "pause", &id]).await.0, 5, "pausing a finished operation is a conflict");
     assert_eq!(shell.says(&["operations", "get", "nothing"]).await.0, 4);
 
     serves(&panel.panel.services, &ensemble.name()).await;
@@ -88,7 +88,7 @@ async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
     let id = serde_json::from_str::<Value>(&begun).unwrap()["id"].as_str().unwrap().to_owned();
     assert_eq!(shell.says(&["operations", "abort", &id]).await.0, 0);
     let (code, aborted) = shell.says(&["operations", "wait", &id]).await;
-    assert_eq!((code, aborted.contains("aborted")), (1, true), "what did not end well is a failure: {aborted}");
+    assert_eq!((code, aborted.contains("aborted")), (1, true), "an aborted operation is a failure: {aborted}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -104,7 +104,7 @@ async fn watching_prints_a_line_for_each_change_until_the_panel_is_gone() {
     let row: Value = serde_json::from_str(&json.line().await).unwrap();
     assert_eq!((row["event"].as_str(), row["namespace"].as_str()), (Some("ensemble"), Some(shared.namespace.as_str())));
     drop(panel);
-    assert_eq!(json.ended().await, 6, "a panel that does not come back ends it");
+    assert_eq!(json.ended().await, 6, "the watch exits if the server stays down");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -116,7 +116,7 @@ async fn shells_complete_it_and_the_audit_is_verified_from_one() {
         assert_eq!((code, script.contains("menagerie") && script.contains("ensembles")), (0, true), "{name}");
     }
     let (code, _) = shell.piped(&["completion", "bash"], "bash -n").await;
-    assert_eq!(code, 0, "bash can read it");
+    assert_eq!(code, 0, "bash can parse the script");
 
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("menagerie.toml");

@@ -10,7 +10,7 @@ async fn a_tree_goes_into_a_folder_is_edited_there_and_comes_back_somewhere_else
     let (panel, _database) = signed_in_to(shared.cluster()).await;
     let name = format!("test/{}/zk", shared.namespace);
     let shell = Shell::new(&panel.url, &program(&panel, "editor", "*").await.secret);
-    panel.until("it serves", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;
+    panel.until("the ensemble is serving", async || shell.says(&["ensembles", "get", &name]).await.1.contains(": serves, 3 of 3")).await;
     let root = format!("/command-{:08x}", rand::random::<u32>());
     let done = async |arguments: &[&str]| {
         let (code, said) = shell.says(arguments).await;

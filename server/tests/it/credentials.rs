@@ -98,7 +98,7 @@ async fn editor_of_one_path_uses_the_editors_credential_only_there() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = known(&panel).await;
     let admin = program(&panel, "admin", "*").await;
-    panel.until("it serves", async || admin.get(&ensemble).await.1["health"] == "serves").await;
+    panel.until("the ensemble is serving", async || admin.get(&ensemble).await.1["health"] == "serves").await;
     let member = Members::shared().await.addresses[0].to_string();
     let (own, other) = (guarded(&member, "app:sesame").await, guarded(&member, "app:sesame").await);
     add(&admin, json!({"kind": "digest", "name": "app", "password": "sesame", "scope": "test", "usedFor": "znode_write"})).await;

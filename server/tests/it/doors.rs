@@ -124,8 +124,8 @@ fn every_address_of_the_router_is_walked_here() {
     let mut walked: Vec<String> = PROGRAMS.iter().map(|(_, path)| *path).chain(OPEN).map(str::to_owned).collect();
     named.sort();
     walked.sort();
-    assert_eq!(walked, named, "decide who may use the new address, and name it above");
-    assert!(calls().len() > 5, "the pages' calls are registered: {:?}", calls());
+    assert_eq!(walked, named, "decide who may use the new route, and add it to a list above");
+    assert!(calls().len() > 5, "server functions are registered: {:?}", calls());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -139,7 +139,7 @@ async fn a_stranger_gets_to_the_sign_in_page_and_no_further() {
     for (method, path) in programs() {
         assert_eq!(ask(&panel, &method, &path).await.status(), 401, "{method} {path}");
     }
-    assert_eq!(ask(&panel, "GET", "/status").await.status(), 404, "without its link");
+    assert_eq!(ask(&panel, "GET", "/status").await.status(), 404, "the status page needs a key");
     for path in ["/login", "/healthz", "/readyz"] {
         assert_eq!(ask(&panel, "GET", path).await.status(), 200, "{path}");
     }
@@ -151,11 +151,11 @@ async fn the_administrator_meets_no_server_error_whatever_is_named() {
     panel.sign_in().await;
     for path in pages() {
         let answer = ask(&panel, "GET", &path).await;
-        assert!(answer.status().as_u16() < 500, "{path} answered {}", answer.status());
+        assert!(answer.status().as_u16() < 500, "{path} returned {}", answer.status());
     }
     for (method, path) in programs() {
         let answer = ask(&panel, &method, &path).await;
-        assert!(answer.status().as_u16() < 500 && answer.status() != 401, "{method} {path} answered {}", answer.status());
+        assert!(answer.status().as_u16() < 500 && answer.status() != 401, "{method} {path} returned {}", answer.status());
     }
 }
 
@@ -165,7 +165,7 @@ async fn a_form_of_a_foreign_page_changes_nothing() {
     panel.sign_in().await;
     let foreign = panel.client.post(format!("{}/logout", panel.url)).header("sec-fetch-site", "cross-site").send().await.unwrap();
     assert_eq!(foreign.status(), 400);
-    assert_eq!(panel.get("/").await.status(), 200, "the session is still there");
+    assert_eq!(panel.get("/").await.status(), 200, "the session is still valid");
 }
 
 #[tokio::test(flavor = "multi_thread")]

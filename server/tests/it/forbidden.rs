@@ -44,7 +44,7 @@ async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
     serves(services, &name).await;
     let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
     // Until the permissions are loaded, planning tries the first write, which is denied.
-    until("it knows what it may do", 120, async || {
+    until("the permissions are loaded", 120, async || {
         let abilities = services.get_ensemble(&admin(), &name).await.unwrap().abilities;
         abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::PanelMayNot { .. })))
     })
@@ -73,10 +73,10 @@ async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
     assert!(page(&panel, &address, "en").await.contains(&english), "the ensemble's page says why");
     let chinese = format!("Menagerie 在 test 的 {} 中没有权限：delete pods。", name.namespace);
     assert!(page(&panel, &format!("{address}/restart"), "zh-CN").await.contains(&chinese));
-    assert!(!page(&panel, "/", "en").await.contains("Menagerie lacks permission"), "it reads everything");
+    assert!(!page(&panel, "/", "en").await.contains("Menagerie lacks permission"), "no read permission is missing");
 
     let refused: Vec<_> = Asked::all(&reader.user()).into_iter().filter(Asked::refused).collect();
-    assert!(refused.is_empty(), "it asked for what it may not: {refused:#?}");
+    assert!(refused.is_empty(), "the server sent forbidden requests: {refused:#?}");
     reader.remove().await;
 }
 
@@ -97,7 +97,7 @@ async fn a_kind_that_may_not_be_read_is_named_on_the_pages_and_the_rest_works() 
         assert!(page(&panel, path, "zh-CN").await.contains(chinese), "{path}");
     }
     let beside = "missing permissions: watch poddisruptionbudgets.policy, watch nodes and watch events";
-    assert!(page(&panel, "/operations", "en").await.contains(beside), "it stands beside the cluster on every page");
+    assert!(page(&panel, "/operations", "en").await.contains(beside), "the note appears next to the cluster on every page");
     // If nodes can't be read, the plan warns instead of rejecting the selector.
     let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&ensemble.name(), 1) };
     let plan = panel.panel.services.plan_creation(&admin(), &form).await.unwrap();
@@ -113,7 +113,7 @@ async fn roles_that_are_bound_in_one_namespace_count_in_that_one() {
     let (cluster, watching) = watched(here.kubeconfig.path().into(), Route::Auto, None).await;
     let lacking =
         async || Some(cluster.missing(ActionKind::Restart, DriverKind::StatefulSet, "default")).filter(|missing| !missing.is_empty());
-    let elsewhere = site.until("it knows what it may do", lacking).await;
+    let elsewhere = site.until("the permissions are loaded", lacking).await;
     assert_eq!(elsewhere, [Permission::of("delete", "", "pods")]);
     for action in ActionKind::ALL {
         assert_eq!(cluster.missing(action, DriverKind::StatefulSet, &site.namespace), [], "{action:?}");
@@ -133,12 +133,12 @@ async fn an_api_server_that_cannot_stream_lists_is_read_all_the_same() {
     let older = OlderApiServer::start().await;
     let file = changed_kubeconfig(|access| *access = over_port_6444(panel_kubeconfig()));
     let (cluster, watching) = watched(file.path().into(), Route::Auto, None).await;
-    site.until("all of it", async || cluster.state().ready.then_some(())).await;
+    site.until("the cluster is ready", async || cluster.state().ready.then_some(())).await;
     let now = menagerie_model::Timestamp::from_ms(0);
     assert_eq!(cluster.observe(&site.namespace, "zk-opted", now).len(), 1);
     site.write(&include_str!("../fixtures/opted_in.yaml").replace("zk-opted", "zk-later")).await;
-    site.until("what changes later", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
-    site.until("what stands on packages, too", async || (!cluster.packages().is_unread).then_some(())).await;
+    site.until("a later change is observed", async || cluster.observe(&site.namespace, "zk-later", now).pop()).await;
+    site.until("the package objects are loaded", async || (!cluster.packages().is_unread).then_some(())).await;
     assert_eq!(cluster.forbidden(), []);
     watching.abort();
     drop(older);

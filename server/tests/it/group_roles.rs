@@ -41,9 +41,9 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     let (recent, old) = (&tokens[0], &tokens[1]);
 
     services.accounts.renew_company().await.unwrap();
-    panel.until("the old role has lapsed", async || !old.can_view().await).await;
+    panel.until("the old role has expired", async || !old.can_view().await).await;
     assert!(recent.can_view().await);
 
     database.pool.execute("update identity set seen_at = now() where subject = 'old'").await.unwrap();
-    panel.until("a sign-in brings the role back", async || old.can_view().await).await;
+    panel.until("a sign-in restores the role", async || old.can_view().await).await;
 }

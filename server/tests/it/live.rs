@@ -30,31 +30,32 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
     let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
     let whole_and_unused = |status: &EnsembleStatus| status.data_size.is_some() && status.clients == Some(0);
-    let (whole, _) = reader.until(&name, "all serve and nobody is a client", |s| s.health == Health::Serves && whole_and_unused(s)).await;
+    let (whole, _) =
+        reader.until(&name, "all members are serving, with no clients", |s| s.health == Health::Serves && whole_and_unused(s)).await;
     assert_eq!((whole.quorum.voters, whole.version.as_deref(), whole.lag), (3, Some("3.9.4"), Some(0)));
 
     kill(&members, &pod_that(&whole, MemberState::Follower)).await;
-    let (fallen, took) = reader.until(&name, "the loss shows", |status| status.health != Health::Serves).await;
-    println!("the loss showed after {took:?}");
+    let (fallen, took) = reader.until(&name, "the loss is detected", |status| status.health != Health::Serves).await;
+    println!("the loss was detected after {took:?}");
     assert_eq!(fallen.health, Health::AtRisk);
-    let (healed, _) = reader.until(&name, "it heals", |status| status.health == Health::Serves).await;
+    let (healed, _) = reader.until(&name, "the ensemble recovers", |status| status.health == Health::Serves).await;
 
     let since = Timestamp::from_ms(healed.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at.ms()).max().unwrap());
     let (mut serving, mut attempts) = (healed, 0);
     let headless = loop {
         attempts += 1;
-        assert!(attempts <= 5, "each time a member was unreachable as well");
+        assert!(attempts <= 5, "a member was also unreachable in every attempt");
         kill(&members, &pod_that(&serving, MemberState::Leader)).await;
-        let (headless, took) = reader.until(&name, "the leader's loss shows", |status| status.leader.is_none()).await;
-        println!("the leader's loss showed after {took:?}");
+        let (headless, took) = reader.until(&name, "the leader's loss is detected", |status| status.leader.is_none()).await;
+        println!("the leader's loss was detected after {took:?}");
         // On a busy machine a member may miss its poll. It could be the new leader, so nothing is known yet.
         if !headless.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { .. })) {
             break headless;
         }
-        serving = reader.until(&name, "it heals", |status| status.health == Health::Serves).await.0;
+        serving = reader.until(&name, "the ensemble recovers", |status| status.health == Health::Serves).await.0;
     };
     assert!(matches!(headless.findings[0], Finding::NoLeader), "{:?}", headless.findings);
-    let (led, _) = reader.until(&name, "another leads", |status| status.leader.is_some()).await;
+    let (led, _) = reader.until(&name, "a new leader is elected", |status| status.leader.is_some()).await;
     let clock = led.members.iter().filter_map(|member| member.srvr.as_ref()).map(|seen| seen.at).max().unwrap();
     let leaderless = reader.panel.services.present.leaders.since(&name, since, clock);
     assert!(leaderless.elections >= 1 && leaderless.longest_ms > 0, "{leaderless:?}");
@@ -80,7 +81,7 @@ async fn of_twenty_thousand_children_a_page_has_two_hundred() {
     client.create("/blob", &vec![0xfe; 1_000_000], &options).await.unwrap();
 
     let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
-    reader.until(&name, "it serves", |status| status.health == Health::Serves).await;
+    reader.until(&name, "the ensemble is serving", |status| status.health == Health::Serves).await;
     let first = reader.znode(&name, |query| query.path = "/solr/docs".into()).await.unwrap();
     let last = &first.levels[2];
     assert_eq!((last.total, last.children.len(), last.children[0].name.as_str()), (20_000, 200, "n-00000"));

@@ -38,7 +38,7 @@ fn started(home: &Path) -> (Child, String) {
     let mut child = at_home(home).stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
     let door = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
-    (child, door.expect("an address that signs in"))
+    (child, door.expect("a sign-in URL"))
 }
 
 fn interrupted(mut child: Child) {
@@ -51,7 +51,7 @@ fn interrupted(mut child: Child) {
         std::thread::sleep(Duration::from_millis(100));
     }
     drop(child.kill());
-    panic!("it does not end");
+    panic!("the process did not exit");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -59,13 +59,13 @@ async fn a_laptop_gets_a_panel_with_a_postgres_of_its_own_and_finds_everything_a
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
     let (first, door) = started(home.path());
     let person = Client::builder().cookie_store(true).build().unwrap();
-    assert_eq!(person.get(&door).send().await.unwrap().url().path(), "/", "it leads to the fleet");
+    assert_eq!(person.get(&door).send().await.unwrap().url().path(), "/", "the link redirects to the fleet page");
     let again = Client::builder().cookie_store(true).build().unwrap().get(&door).send().await.unwrap();
-    assert!(again.url().path() == "/login" && again.status() == StatusCode::UNAUTHORIZED, "it is good once");
+    assert!(again.url().path() == "/login" && again.status() == StatusCode::UNAUTHORIZED, "the link works only once");
 
     let second = at_home(home.path()).output().unwrap();
     let said = String::from_utf8(second.stderr).unwrap();
-    assert!(!second.status.success() && said.contains("it runs already: http://127.0.0.1:"), "{said}");
+    assert!(!second.status.success() && said.contains("already running: http://127.0.0.1:"), "{said}");
     interrupted(first);
 
     let (third, door) = started(home.path());

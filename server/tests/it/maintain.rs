@@ -39,7 +39,7 @@ async fn a_script_begins_with_an_empty_database_and_ends_with_a_token_that_works
     let verified = run(&url, &["audit", "verify"]);
     assert!(verified.0 == 0 && verified.1.contains("verified: 4 rows"), "{verified:?}");
     let (code, said) = run(&url, &["token", "create", "Admin"]);
-    assert!(code == 2 && said.contains("a person's name"), "the panel has made its first administrator all the same: {said}");
+    assert!(code == 2 && said.contains("a user's name"), "the server still created the first administrator: {said}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -56,7 +56,7 @@ async fn a_check_says_what_works_and_what_to_do_about_the_rest() {
     };
     let (code, said) = check(&database.url(), &kubeconfig);
     assert_eq!(code, 0, "{said}");
-    for part in ["PostgreSQL", "migrations are missing", "nobody yet", "cluster test", "answers, and may be read", "all are allowed"] {
+    for part in ["PostgreSQL", "migrations are missing", "no users yet", "cluster test", "reachable and readable", "all are allowed"] {
         assert!(said.contains(part), "no `{part}` in:\n{said}");
     }
     let (code, said) = check("postgres://nobody@127.0.0.1:1/none", "/none/such");

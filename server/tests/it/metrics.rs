@@ -26,7 +26,7 @@ async fn metrics_have_an_address_of_their_own_and_the_panel_answers_none() {
     let members = Members::shared().await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
-    assert_eq!(panel.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for a stranger");
+    assert_eq!(panel.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an anonymous user");
     panel.sign_in().await;
     assert_eq!(panel.get("/metrics").await.status(), StatusCode::NOT_FOUND, "for an administrator");
     panel.get("/ensembles/test/somewhere/typed-by-somebody").await;
@@ -36,7 +36,7 @@ async fn metrics_have_an_address_of_their_own_and_the_panel_answers_none() {
     assert_eq!(scrape().await.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
     let verdict =
         format!("menagerie_ensemble_verdict{{cluster=\"test\",namespace=\"{}\",ensemble=\"zk\",health=\"serves\"}} 1", members.namespace);
-    panel.until("its ensemble is counted", async || scrape().await.text().await.unwrap().contains(&verdict)).await;
+    panel.until("the ensemble appears in the metrics", async || scrape().await.text().await.unwrap().contains(&verdict)).await;
 
     let text = scrape().await.text().await.unwrap();
     assert!(text.contains(concat!("menagerie_build_info{version=\"", env!("CARGO_PKG_VERSION"), "\"} 1")), "{text}");

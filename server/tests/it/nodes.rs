@@ -23,7 +23,7 @@ async fn a_selector_that_no_node_has_is_refused_by_page_rest_and_dry_run_with_th
         body
     };
     let planned = async || ci.post("/ensembles?dryRun=true", &body(json!({}))).await.0 == 200;
-    panel.until("the panel has read the cluster", planned).await;
+    panel.until("the server has read the cluster", planned).await;
 
     let why = "The one node could not take a pod: 1 lacks the label disk=none-has-it.";
     for path in ["/ensembles", "/ensembles?dryRun=true"] {
@@ -49,5 +49,5 @@ async fn a_selector_that_no_node_has_is_refused_by_page_rest_and_dry_run_with_th
     let sent: Vec<_> = typed.iter().chain(&sizes).chain(&chosen).chain(&driver).copied().collect();
     let back = TestPanel::leads_to(&panel.post("/create", &sent).await);
     assert!(back.contains("problem=invalid") && back.contains("nodeSelector=disk"), "{back}");
-    assert_eq!(ensemble.pod_uids().await, [""; 0], "nothing was made");
+    assert_eq!(ensemble.pod_uids().await, [""; 0], "nothing was created");
 }

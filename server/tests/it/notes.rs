@@ -25,13 +25,17 @@ async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are
         let (_, page) = operator.get("/findings").await;
         page["items"].as_array().unwrap().iter().any(|item| item["kind"] == "single_member")
     };
-    until("a single member is found", 20, &listed).await;
+    until("the single-member finding appears", 20, &listed).await;
     let finding = format!("/ensembles/{scope}/zk/findings/single_member");
     let body = json!({"reason": "CHG-31: a test system", "days": 30});
     assert_eq!(viewer.post(&format!("{finding}/accept"), &body).await.0, 403);
     let (status, refused) = operator.post(&format!("{finding}/accept"), &json!({"reason": "", "days": 30})).await;
     assert_eq!((status, refused["field"].as_str()), (422, Some("reason")));
-    assert_eq!(operator.post(&format!("/ensembles/{scope}/zk/findings/no_leader/accept"), &body).await.0, 400, "an outage is not accepted");
+    assert_eq!(
+        operator.post(&format!("/ensembles/{scope}/zk/findings/no_leader/accept"), &body).await.0,
+        400,
+        "an outage cannot be accepted"
+    );
     assert_eq!(operator.post(&format!("{finding}/accept"), &body).await.0, 204);
     assert!(!listed().await);
     let page = panel.get("/findings").await.text().await.unwrap();
@@ -66,7 +70,7 @@ async fn the_audit_leaves_as_a_file_and_is_verified_by_whoever_reads_all_of_it()
     let (_, chain) = auditor.get("/audit/chain").await;
     assert_eq!((chain["whole"].as_bool(), chain["brokenAt"].is_null()), (Some(true), true), "{chain}");
     let part = program(&panel, "auditor", "test").await;
-    assert_eq!(part.get("/audit/chain").await.0, 403, "how much there is in all is not for a part");
+    assert_eq!(part.get("/audit/chain").await.0, 403, "a scoped auditor must not see the total row count");
     let page = panel.get("/audit?check=chain").await.text().await.unwrap();
     assert!(page.contains("none missing or altered") && page.contains("auditor"), "{page}");
 }
@@ -84,7 +88,7 @@ async fn a_saved_view_is_its_owners_until_it_is_shared() {
     let (hers, his) = (mei.read("/views").await, jonas.read("/views").await);
     assert!(hers.contains("Mine alone") && hers.contains("For the team") && hers.contains("href=\"/?cluster=beta\""));
     assert!(!his.contains("Mine alone") && his.contains("For the team"));
-    assert!(hers.contains("/remove") && !his.contains("/remove"), "what is shared is still hers");
+    assert!(hers.contains("/remove") && !his.contains("/remove"), "a shared view still belongs to its creator");
     let unnamed = mei.post("/views", &[("view", " "), ("query", "?cluster=beta")]).await;
     assert!(TestPanel::leads_to(&unnamed).starts_with("/views?cluster=beta&problem=invalid"));
 }

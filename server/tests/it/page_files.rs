@@ -17,7 +17,7 @@ async fn pages_are_styled_by_the_program_alone_and_kept_by_browsers() {
     let text = style.text().await.unwrap();
     for part in ["tokens.css", "frame.css", "pages/fleet.css"] {
         let source = std::fs::read_to_string(format!("../style/{part}")).unwrap();
-        assert!(text.contains(&source), "{part} is not in it");
+        assert!(text.contains(&source), "{part} is missing from the stylesheet");
     }
     let again = panel.client.get(format!("{}/pkg/menagerie.css", panel.url)).header(header::IF_NONE_MATCH, tag).send().await.unwrap();
     assert_eq!(again.status(), StatusCode::NOT_MODIFIED);

@@ -20,7 +20,7 @@ async fn a_program_reads_what_the_pages_show() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
-    panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
+    panel.until("the ensemble is serving", async || ci.get(&address).await.1["health"] == "serves").await;
     let (status, ensemble) = ci.get(&address).await;
     assert_eq!((status, ensemble["voters"].as_u64(), ensemble["survives"].as_u64()), (200, Some(3), Some(1)));
     let (_, members) = ci.get(&format!("{address}/members")).await;
@@ -38,7 +38,7 @@ async fn the_objects_of_an_ensemble_are_read_whole_and_no_others() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
-    panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
+    panel.until("the ensemble is serving", async || ci.get(&address).await.1["health"] == "serves").await;
     let (_, ensemble) = ci.get(&address).await;
     let name = ensemble["name"].as_str().unwrap();
     let (status, set) = ci.get(&format!("{address}/manifest")).await;
@@ -70,7 +70,7 @@ async fn a_list_read_in_pieces_is_the_whole_list_and_a_foreign_cursor_is_refused
     let mei = somebody(&panel, "mei", "viewer", &format!("test/{}", Members::shared().await.namespace)).await;
     panel.panel.services.bind_role(&actor::admin("admin"), &mei.id, "viewer", &format!("test/{}", second.namespace)).await.unwrap();
     let list = async |query: &str| told(mei.get(&format!("/api/v1/ensembles{query}")).await).await;
-    panel.until("both serve", async || list("?health=serves").await.1["items"].as_array().unwrap().len() == 2).await;
+    panel.until("both ensembles are serving", async || list("?health=serves").await.1["items"].as_array().unwrap().len() == 2).await;
     let (_, whole) = list("").await;
     let mut pieces = Vec::new();
     let mut next = String::new();
@@ -102,7 +102,7 @@ async fn a_restart_is_planned_confirmed_and_followed_to_its_end() {
 
     let (status, plan) = ci.post(&format!("{address}/restart?dryRun=true"), &json!({})).await;
     assert_eq!((status, plan["action"].as_str()), (200, Some("restart")));
-    assert_eq!(ci.get("/operations").await.1["items"].as_array().map(Vec::len), Some(0), "a dry run leaves nothing");
+    assert_eq!(ci.get("/operations").await.1["items"].as_array().map(Vec::len), Some(0), "a dry run creates no operation");
     let outdated = ci.post(&format!("{address}/restart"), &json!({ "reason": "test", "plan": "another" })).await;
     assert_eq!((outdated.0, outdated.1["kind"].as_str()), (409, Some("plan_outdated")));
     let stale = ci.ask("POST", &format!("{address}/restart")).header("if-match", "\"old\"").json(&json!({ "reason": "test" }));

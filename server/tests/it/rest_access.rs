@@ -42,16 +42,16 @@ async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
     assert_eq!(send(&admin, "DELETE", &format!("/bindings/{}", bound["id"].as_str().unwrap())).await.0, 204);
 
     let (_, sessions) = admin.get(&format!("{person}/sessions")).await;
-    let key = sessions["items"][0]["key"].as_str().expect("she is signed in");
+    let key = sessions["items"][0]["key"].as_str().expect("the user is signed in");
     assert_eq!(send(&admin, "DELETE", &format!("{person}/sessions/{key}")).await.0, 204);
     assert_eq!(admin.get(&format!("{person}/sessions")).await.1["total"], 0);
 
     let (status, reset) = admin.post(&format!("{person}/password"), &json!({})).await;
     assert_eq!(status, 201);
-    assert!(!sign_in(&added["secret"]).await && sign_in(&reset["secret"]).await, "only the new password is good");
+    assert!(!sign_in(&added["secret"]).await && sign_in(&reset["secret"]).await, "only the new password works");
 
     for _ in 0..2 {
-        assert_eq!(send(&admin, "POST", &format!("{person}/disable")).await.0, 204, "disabled stays disabled");
+        assert_eq!(send(&admin, "POST", &format!("{person}/disable")).await.0, 204, "disabling is idempotent");
     }
     assert_eq!(admin.get(&person).await.1["disabled"], true);
     assert!(!sign_in(&reset["secret"]).await);
@@ -59,9 +59,9 @@ async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
     assert!(sign_in(&reset["secret"]).await);
     assert_eq!(admin.get("/people/nobody").await.1["kind"], "no_account");
     let (status, refused) = admin.post("/me/password", &json!({ "old": "x", "new": "correct horse battery" })).await;
-    assert_eq!((status, refused["kind"].as_str()), (403, Some("forbidden")), "a token sets no password");
+    assert_eq!((status, refused["kind"].as_str()), (403, Some("forbidden")), "a token cannot set a password");
     let (_, audit) = admin.get("/audit?action=disable_account").await;
-    assert_eq!(audit["total"], 1, "what was so already is not recorded again");
+    assert_eq!(audit["total"], 1, "a request that changes nothing is not audited");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -69,7 +69,7 @@ async fn a_token_shows_its_last_use_and_a_program_has_tokens_of_its_own() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let (_, added) = admin.post("/people", &json!({ "name": "ci", "kind": "service", "role": "viewer", "scope": "*" })).await;
-    assert_eq!(added["secret"], Value::Null, "a program has no password");
+    assert_eq!(added["secret"], Value::Null, "a service account has no password");
     let form = TokenForm {
         name: "nightly".into(),
         role: "viewer".into(),
@@ -101,15 +101,15 @@ async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
     assert_eq!(viewer.get("/audit").await.0, 403);
     let admin = program(&panel, "admin", "*").await;
     let (_, seen) = viewer.get("/tokens").await;
-    assert_eq!(seen["items"].as_array().unwrap().len(), 1, "a narrow token sees itself alone: {seen}");
+    assert_eq!(seen["items"].as_array().unwrap().len(), 1, "a narrow token sees only itself: {seen}");
     let (_, all) = admin.get("/tokens").await;
     let others = all["items"].as_array().unwrap().iter().find(|token| token["id"] != seen["items"][0]["id"]).unwrap();
     let ended = send(&viewer, "DELETE", &format!("/tokens/{}", others["id"].as_str().unwrap())).await;
-    assert_eq!((ended.0, ended.1["kind"].as_str()), (404, Some("no_such_grant")), "and ends no other");
+    assert_eq!((ended.0, ended.1["kind"].as_str()), (404, Some("no_such_grant")), "a narrow token cannot revoke another");
     assert_eq!(
         admin.post("/tokens", &json!({ "name": "more", "role": "admin", "scope": "*", "days": 365 })).await.0,
         403,
-        "tokens make no tokens"
+        "a token cannot create tokens"
     );
     let services = &panel.panel.services;
     for token in services.list_tokens(&actor::admin("admin")).await.unwrap().rows {
@@ -139,7 +139,7 @@ async fn a_token_that_has_ended_is_refused_and_its_stream_ends_with_it() {
     let intent = AuditIntent::new(&admin, AuditAction::CreateToken, now);
     services.store.change_access(&AccessChange::CreateToken(new), &intent, now).await.unwrap();
     let brief = Program::with(&panel.url, secret);
-    assert_eq!(brief.get("/me").await.0, 200, "it is good at once, also where another replica made it");
+    assert_eq!(brief.get("/me").await.0, 200, "a token works immediately, even if another replica created it");
     let mut stream = brief.ask("GET", "/events/ensembles").send().await.unwrap().bytes_stream();
     let ended = timeout(Duration::from_secs(20), async { while stream.next().await.is_some_and(|part| part.is_ok()) {} }).await;
     assert!(ended.is_ok(), "the stream ends with its token");

@@ -142,7 +142,7 @@ fn fits(document: &Value, schema: &Value, value: &Value, place: &str) {
         many => many.as_array().into_iter().flatten().filter_map(Value::as_str).collect(),
     };
     assert!(types.is_empty() || types.contains(&is) || (is == "integer" && types.contains(&"number")), "{place} is {is}, not {types:?}");
-    assert!(schema["enum"].as_array().is_none_or(|words| words.contains(value)), "{place}: {value} is none of its words");
+    assert!(schema["enum"].as_array().is_none_or(|words| words.contains(value)), "{place}: {value} is not in the enum");
     for required in schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str) {
         assert!(value.get(required).is_some(), "{place} lacks {required}");
     }
@@ -174,7 +174,7 @@ async fn strangers_get_401_and_nobody_gets_what_is_not_promised() {
             let request = admin.ask(&method, &path);
             let answer = if method == "POST" { request.json(&body).send() } else { request.send() }.await.unwrap();
             let status = answer.status().as_u16();
-            assert!(status < 500 && promised.contains(&status.to_string()), "{id} answered {status} to {body}");
+            assert!(status < 500 && promised.contains(&status.to_string()), "{id} returned {status} for {body}");
         }
     }
 }

@@ -59,7 +59,7 @@ async fn strangers_are_counted_by_address_whatever_they_ask_for() {
     let refused: Vec<_> = answers.iter().flatten().filter(|answer| answer.status() == 429).collect();
     assert!(refused.len() >= 14, "{} of 20 were refused", refused.len());
     assert!(refused.iter().all(|answer| answer.headers()["content-type"] == "application/problem+json"));
-    assert_eq!(panel.get("/healthz").await.status(), 200, "who looks whether the panel lives is not counted");
+    assert_eq!(panel.get("/healthz").await.status(), 200, "health checks are not rate limited");
 }
 
 /// Pipelines `count` requests over one connection and counts the responses by status.
@@ -76,7 +76,7 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
     let mut answers = 0;
     while answers < count {
         let read = reader.read(&mut bytes).await.unwrap();
-        assert!(read > 0, "the connection lives through {count} requests");
+        assert!(read > 0, "the connection stays open for {count} requests");
         text.extend_from_slice(&bytes[..read]);
         let head = b"HTTP/1.1 ";
         let mut from = 0;

@@ -19,7 +19,11 @@ async fn a_key_belongs_to_one_request() {
     let answers = join_all((0..10).map(|_| add("worker", "k-1"))).await;
     let answers: Vec<_> = answers.into_iter().map(Result::unwrap).collect();
     assert!(answers.iter().all(|answer| answer.status() == 201), "{:?}", answers.iter().map(|a| a.status()).collect::<Vec<_>>());
-    assert_eq!(answers.iter().filter(|answer| !answer.headers().contains_key("idempotency-replayed")).count(), 1, "one was carried out");
+    assert_eq!(
+        answers.iter().filter(|answer| !answer.headers().contains_key("idempotency-replayed")).count(),
+        1,
+        "exactly one request was executed"
+    );
     let (status, problem) = told(add("another", "k-1").await.unwrap()).await;
     assert_eq!((status, problem["kind"].as_str()), (422, Some("idempotency_key_reused")));
     let (_, people) = admin.get("/people?q=worker").await;
@@ -33,7 +37,7 @@ async fn a_conflict_is_no_answer_to_keep() {
     let (panel, _database) = signed_in_to(shared.cluster()).await;
     let ci = program(&panel, "operator", &format!("test/{}", shared.namespace)).await;
     let address = format!("/ensembles/test/{}/zk", shared.namespace);
-    panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
+    panel.until("the ensemble is serving", async || ci.get(&address).await.1["health"] == "serves").await;
     for _ in 0..2 {
         let body = json!({ "members": 5, "reason": "a test wants it" });
         let answer = ci.ask("POST", &format!("{address}/scale")).header("idempotency-key", "k-1").json(&body).send().await.unwrap();

@@ -39,7 +39,7 @@ async fn a_stream_tells_whole_rows_first_and_after_a_break_only_what_changed() {
     let address = known(&panel).await;
     let namespace = address.split('/').nth(3).unwrap();
     let ci = program(&panel, "viewer", &format!("test/{namespace}")).await;
-    panel.until("it serves", async || ci.get(&address).await.1["health"] == "serves").await;
+    panel.until("the ensemble is serving", async || ci.get(&address).await.1["health"] == "serves").await;
     let mut stream = watch(&ci, "/events/ensembles", None).await;
     let first = stream.bundle().await;
     assert_eq!(namespaces(&first), [namespace]);
@@ -49,13 +49,13 @@ async fn a_stream_tells_whole_rows_first_and_after_a_break_only_what_changed() {
     let mut before = first[0].data.clone();
     // Other tests may connect to the ensemble, which changes its client count.
     while let Some(changed) = resumed.next(Duration::from_millis(1_500)).await {
-        assert_eq!(changed.kind, "ensemble", "it goes on where it was");
-        assert_ne!(changed.data, before, "nothing is told twice");
+        assert_eq!(changed.kind, "ensemble", "the stream resumes without a reset");
+        assert_ne!(changed.data, before, "no event is sent twice");
         before = changed.data;
     }
     for foreign in ["1-2-3", "nonsense", &id.replace('-', "+")] {
         let all = watch(&ci, "/events/ensembles", Some(foreign)).await.bundle().await;
-        assert_eq!((all[0].kind.as_str(), namespaces(&all).len()), ("reset", 1), "{foreign}: what another panel told is forgotten");
+        assert_eq!((all[0].kind.as_str(), namespaces(&all).len()), ("reset", 1), "{foreign}: an unknown event ID resets the stream");
     }
 }
 
@@ -77,13 +77,13 @@ async fn what_comes_and_goes_during_a_break_is_told_after_it() {
         people.into_iter().find(|row| row.name == "mei").unwrap().bindings.remove(0).id
     };
     services.unbind_role(&admin, &binding).await.unwrap();
-    let gone = stream.next(SOON).await.expect("an open stream follows");
+    let gone = stream.next(SOON).await.expect("an open stream reports the removal");
     assert_eq!((gone.kind.as_str(), format!("test/{}", gone.data["namespace"].as_str().unwrap())), ("gone", scope.clone()));
-    let reset = watch(&hers, "/events/ensembles", Some(&id)).await.next(SOON).await.expect("a stream that comes back is told");
+    let reset = watch(&hers, "/events/ensembles", Some(&id)).await.next(SOON).await.expect("a resumed stream gets an event");
     assert_eq!(reset.kind, "reset");
 
     services.bind_role(&admin, &mei.id, "viewer", &scope).await.unwrap();
-    let back = stream.next(SOON).await.expect("what may be seen again is told, though it did not change");
+    let back = stream.next(SOON).await.expect("an ensemble that is visible again is sent, even if unchanged");
     assert_eq!(back.kind, "ensemble");
 }
 
@@ -97,9 +97,9 @@ async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
     let mut fleet = watch(&ci, "/events/ensembles", None).await;
     fleet.bundle().await;
     let id = ask(services, &name, menagerie_model::plan::Intent::RESTART).await.unwrap();
-    let mut held = fleet.next(SOON).await.expect("who holds an ensemble is told");
+    let mut held = fleet.next(SOON).await.expect("the stream reports the running operation");
     while held.data["operation"].is_null() {
-        held = fleet.next(SOON).await.expect("who holds an ensemble is told");
+        held = fleet.next(SOON).await.expect("the stream reports the running operation");
     }
     assert_eq!(held.data["operation"], id.0.as_str());
 
@@ -114,10 +114,10 @@ async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
     while let Some(next) = stream.next(Duration::from_secs(60)).await {
         told.push(next);
     }
-    assert!(told.windows(2).all(|pair| pair[0].data != pair[1].data), "nothing is told twice, also across the break");
+    assert!(told.windows(2).all(|pair| pair[0].data != pair[1].data), "no event is sent twice, even after a reconnect");
     assert_eq!(told.last().unwrap().data["state"], "succeeded");
     let over = ci.ask("GET", &path).header("last-event-id", told.last().unwrap().id.as_deref().unwrap()).send().await.unwrap();
-    assert_eq!(over.status(), 204, "a browser that asks again after the end is told to stop");
+    assert_eq!(over.status(), 204, "a browser that reconnects after the end is told to stop");
     ended(services, &id, 10).await;
 }
 
@@ -139,11 +139,11 @@ async fn one_account_holds_so_many_streams_and_no_more() {
     assert_eq!(refused.headers()["retry-after"], "10");
     let (status, problem) = told(refused).await;
     assert_eq!((status, problem["kind"].as_str()), (429, Some("too_many_streams")), "{problem}");
-    assert_eq!(panel.get("/events/panel").await.status(), 429, "pages and programs of one account count together");
+    assert_eq!(panel.get("/events/panel").await.status(), 429, "an account's page and API streams share one limit");
     let other = somebody(&panel, "mei", "viewer", "*").await;
-    assert_eq!(other.get("/events/panel").await.status(), 200, "nobody stands in another's way");
+    assert_eq!(other.get("/events/panel").await.status(), 200, "other accounts are unaffected");
     held.pop();
-    panel.until("a place is free", async || open().await.status() == 200).await;
+    panel.until("a slot is free", async || open().await.status() == 200).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -160,9 +160,9 @@ async fn a_stream_that_is_never_read_is_cut_and_its_place_is_free_again() {
         silent.push(silent::reader(address, &request).await);
     }
     let streams = &panel.panel.services.streams;
-    panel.until("all of them are open", async || streams.open() == 11).await;
+    panel.until("all streams are open", async || streams.open() == 11).await;
     // The page's stream keeps sending counters. Once the socket buffers are full, the server stops producing events for the stalled clients
     // and then disconnects them.
-    until("they are cut", 120, async || streams.open() == 1).await;
+    until("the stalled streams are closed", 120, async || streams.open() == 1).await;
     assert_eq!(panel.get("/ui/get_viewer").await.status(), 200);
 }

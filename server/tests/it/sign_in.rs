@@ -60,7 +60,7 @@ async fn refused_sign_ins_slow_down_for_the_name_from_everywhere_and_on_every_re
     let replica = Door::open(&db.url()).await;
     for _ in 0..3 {
         let slowed = leads_to(&replica.sign_in("admin", PASSWORD, HERE, "").await);
-        assert!(slowed.contains("problem=sign_in_slowed&wait="), "the right password waits, too: {slowed}");
+        assert!(slowed.contains("problem=sign_in_slowed&wait="), "the correct password is also throttled: {slowed}");
     }
     assert_eq!(audit(&db).await.len(), 6, "five refusals, and one row for the whole wait");
     db.pool.execute("update sign_in_attempt set last_at = last_at - interval '31 seconds'").await.unwrap();
@@ -134,7 +134,7 @@ async fn an_id_that_was_planted_is_not_taken_over() {
     let first = set_cookie(&response).split(';').next().unwrap().to_owned();
     let again = door.sign_in("admin", PASSWORD, HERE, &first).await;
     assert_ne!(set_cookie(&again).split(';').next().unwrap(), first);
-    assert_eq!(door.who(&first).await, "nobody", "signing in again ends the session before");
+    assert_eq!(door.who(&first).await, "nobody", "signing in again ends the previous session");
 }
 
 #[tokio::test]
@@ -156,7 +156,7 @@ async fn signing_out_ends_the_session_on_the_server() {
     assert_eq!(door.who(&cookie).await, "admin");
     let response = door.sign_out(&cookie).await;
     assert_eq!(leads_to(&response), "/login");
-    assert!(set_cookie(&response).contains("Max-Age=0"), "the browser is told to forget it");
+    assert!(set_cookie(&response).contains("Max-Age=0"), "the cookie is cleared");
     assert_eq!(door.who(&cookie).await, "nobody");
     assert_eq!(Door::open(&db.url()).await.who(&cookie).await, "nobody", "on every replica");
     assert_eq!(audit(&db).await[0].0, AuditAction::SignOut);
@@ -172,7 +172,7 @@ async fn sessions_end_without_use_and_with_their_account() {
     };
     let shift = "update web_session set started_at = started_at - interval '50 min', expires_at = expires_at - interval '50 min'";
     assert_eq!(who(shift).await, "admin");
-    assert_eq!(who(shift).await, "admin", "use has prolonged it");
+    assert_eq!(who(shift).await, "admin", "activity extended the session");
     assert_eq!(who("update account set disabled_at = created_at").await, "nobody");
     assert_eq!(who("update account set disabled_at = null").await, "admin");
     assert_eq!(who("update web_session set started_at = now() - interval '2 h', expires_at = now() - interval '1 s'").await, "nobody");
@@ -206,7 +206,7 @@ async fn without_postgres_people_who_are_signed_in_go_on_reading_and_nobody_new_
     assert_eq!(leads_to(&door.sign_in("admin", PASSWORD, HERE, "").await), "/audit?open=3");
     assert_eq!((door.who(&cookie).await.as_str(), door.who(&other).await.as_str()), ("admin", "nobody"));
     door.accounts.sweep().await.unwrap();
-    assert_eq!(Door::open(&db.url()).await.who(&other).await, "nobody", "left while Postgres was away, ended when it is back");
+    assert_eq!(Door::open(&db.url()).await.who(&other).await, "nobody", "a sign-out during the outage is stored afterwards");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -230,15 +230,15 @@ async fn where_nobody_is_configured_a_link_makes_the_first_administrator_once() 
         TestPanel::leads_to(&panel.post("/login", &[("first", first), ("name", name), ("password", password)]).await)
     };
     assert!(sign_in("", "mei", PASSWORD).await.contains("nobody_yet"));
-    let secret = panel.panel.services.accounts.offer_first().await.unwrap().expect("nobody has an account");
+    let secret = panel.panel.services.accounts.offer_first().await.unwrap().expect("no account exists yet");
     let page = panel.get(&format!("/login?first={secret}")).await.text().await.unwrap();
     assert!(page.contains("first administrator") && page.contains(&secret), "{page}");
 
     let refused = sign_in(&secret, "mei", "short").await;
-    assert!(refused.contains("invalid") && refused.contains(&secret), "the link is still good: {refused}");
+    assert!(refused.contains("invalid") && refused.contains(&secret), "the link is still valid: {refused}");
     assert!(sign_in("made up", "mei", PASSWORD).await.contains("token_refused"));
     assert_eq!(sign_in(&secret, "mei", PASSWORD).await, "/");
-    assert_eq!(panel.get("/access").await.status(), 200, "she is an administrator");
-    assert!(sign_in(&secret, "li", PASSWORD).await.contains("token_refused"), "one administrator a link");
+    assert_eq!(panel.get("/access").await.status(), 200, "the user is an administrator");
+    assert!(sign_in(&secret, "li", PASSWORD).await.contains("token_refused"), "a link creates only one administrator");
     assert!(panel.panel.services.accounts.offer_first().await.unwrap().is_none());
 }

@@ -34,7 +34,7 @@ async fn a_link_shows_one_ensembles_availability_to_anybody_until_it_ends_and_is
         (answer.status().as_u16(), answer.text().await.unwrap())
     };
     let ((id, revoked), (_, ending)) = (make("shop").await, make("billing").await);
-    until("it is available", 120, async || read(&revoked).await.1.contains(r#"data-s="ok" class="now""#)).await;
+    until("the ensemble is available", 120, async || read(&revoked).await.1.contains(r#"data-s="ok" class="now""#)).await;
     let (_, page) = read(&ending).await;
     assert!(page.contains(&format!("{} · unavailable for 1 min 30 s", noon.to_datetime().date())) && !page.contains("zk-0"), "{page}");
     let kept = "select (select json_agg(a)::text from audit_event a) || (select json_agg(k)::text from idempotency_key k) || (select json_agg(l)::text from status_link l)";

@@ -238,7 +238,7 @@ async fn what_nobody_waits_for_any_more_leaves_no_transaction_open() {
         let mut tries = 0;
         while count().await > 0 {
             tries += 1;
-            assert!(tries < 30, "dropped after {polls} looks, its transaction stays open");
+            assert!(tries < 30, "dropped after {polls} polls, and its transaction is still open");
             tokio::time::sleep(std::time::Duration::from_millis(100)).await;
         }
     }

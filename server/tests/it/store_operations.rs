@@ -117,7 +117,7 @@ async fn of_many_operations_asked_at_once_for_one_ensemble_one_begins() {
     }
     assert_eq!((begun.len(), busy.len()), (1, 11));
     assert!(busy.iter().all(|id| *id == begun[0]), "the refusal names the operation that holds the ensemble");
-    assert_eq!(events(&db.store).await.len(), 1, "only the one that began is in the audit by itself");
+    assert_eq!(events(&db.store).await.len(), 1, "the store audits only the operation that started");
     assert!(begin(&db.store, &EnsembleName::new("beta", "orders", "zk-orders"), Intent::RESTART).await.is_ok());
 }
 
@@ -163,7 +163,7 @@ async fn a_killed_engines_work_is_taken_up_when_its_lease_runs_out() {
     assert_eq!(db.store.save_progress(&id, "killed", &late).await.unwrap(), Lease::Lost);
     assert_eq!(db.store.renew_lease(&id, "killed", LEASE).await.unwrap(), Lease::Lost);
     assert_eq!(db.store.finish(&id, "killed", &Ending::Succeeded, &late, at(33)).await.unwrap(), Lease::Lost);
-    assert_eq!(find(&db.store, &id).await.row.done, 1, "an engine that was thought dead overwrites nothing");
+    assert_eq!(find(&db.store, &id).await.row.done, 1, "an engine that lost its lease must not overwrite progress");
 }
 
 #[tokio::test]
@@ -253,7 +253,7 @@ async fn pause_continue_and_abort_reach_the_engine_between_two_steps() {
     assert_eq!(held, Lease::Held { wish: Some(OperationWish::Pause) });
     db.store.pause_operation(&id, "a", None).await.unwrap();
     assert_eq!(find(&db.store, &id).await.row.state, OperationState::Paused);
-    assert!(db.store.lease_next("a", at(3), LEASE, &here()).await.unwrap().is_none(), "a paused operation waits for people");
+    assert!(db.store.lease_next("a", at(3), LEASE, &here()).await.unwrap().is_none(), "a paused operation waits for a user");
     assert_eq!(wish(OperationWish::Continue, 4).await, Wished::Recorded);
     let resumed = db.store.lease_next("b", at(5), LEASE, &here()).await.unwrap().unwrap();
     assert_eq!((resumed.wish, resumed.row.state), (None, OperationState::Running));

@@ -61,8 +61,8 @@ async fn postgres_is_reached_by_tls_as_its_url_says() {
     for mode in ["require", "verify-ca", "verify-full"] {
         reached(url(mode, &authority)).await.unwrap_or_else(|error| panic!("{mode}: {error:?}"));
     }
-    assert!(reached(url("verify-full", &another)).await.is_err(), "somebody else's authority was believed");
-    assert!(reached(url("disable", &authority)).await.is_err(), "it was asked without TLS, and answered");
+    assert!(reached(url("verify-full", &another)).await.is_err(), "connected with the wrong CA");
+    assert!(reached(url("disable", &authority)).await.is_err(), "connected without TLS");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -76,7 +76,7 @@ async fn administrators_read_on_every_page_why_postgres_cannot_be_used() {
     wire.cut().await;
     until("the reason is shown", 15, async || says("could not connect to Postgres at ").await).await;
     wire.mend();
-    until("it is gone", 15, async || !says("could not connect to Postgres").await).await;
+    until("the reason is no longer shown", 15, async || !says("could not connect to Postgres").await).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -99,7 +99,7 @@ async fn a_cluster_behind_a_proxy_is_reached_through_it_and_others_are_not() {
         let panel = PanelProcess::start_among(&database.url(), &test_cluster(), &variables);
         let address = panel.address().await;
         let ready = async || reqwest::get(format!("http://{address}/readyz")).await.is_ok_and(|answer| answer.status() == StatusCode::OK);
-        until("the panel is ready", 30, ready).await;
+        until("the server is ready", 30, ready).await;
         assert_eq!(!proxy.asked().is_empty(), is_proxied, "NO_PROXY={except}: {:?}", proxy.asked());
     }
 }

@@ -78,22 +78,22 @@ async fn what_happened_while_postgres_was_away_is_on_the_timeline_with_its_cause
         let scaled = told(&second, &Event::Size { from: 3, to: 1 }).await.pop()?;
         told(&second, &lost).await.into_iter().filter(|at| *at >= scaled).min()
     };
-    until("it is written", 120, async || lost_at().await.is_some()).await;
+    until("the quorum loss is recorded", 120, async || lost_at().await.is_some()).await;
     let at = lost_at().await.unwrap();
-    assert!(at < mended, "it has the time at which it happened");
+    assert!(at < mended, "the event must keep its original time");
     let query = TimelineQuery { at: at.rfc3339(), ..TimelineQuery::default() };
     let then = second.panel.services.open_timeline(&admin(), &name, &query).await.unwrap().then.unwrap();
     assert_eq!((then.state.unwrap().health, &then.suspects[0].1), (Health::NoQuorum, &Event::Size { from: 3, to: 1 }));
 
     drop(first);
     scale(2).await;
-    until("the other goes on", 180, async || told(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1).await;
+    until("the second replica takes over", 180, async || told(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1).await;
     assert_eq!(told(&second, &Event::Size { from: 3, to: 1 }).await.len(), 1);
     second.sign_in().await;
     let viewer = program(&second, "viewer", "*").await;
     let has = async |path: &str, text: &str| viewer.get(&format!("/ensembles/{name}/{path}")).await.1.to_string().contains(text);
     assert!(has(&format!("timeline?before={}", mended.rfc3339()), "Pod zk-2, Killing").await);
-    until("there is a latency", 240, async || has("series", "latency").await).await;
+    until("latency is recorded", 240, async || has("series", "latency").await).await;
     assert!(has("series?range=2h", r#""field":"range""#).await && has("series?at=noon", r#""field":"at""#).await);
 }
 

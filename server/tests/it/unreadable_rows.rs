@@ -104,8 +104,8 @@ async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_oper
     assert!(panel.get("/audit").await.text().await.unwrap().contains("Unreadable action"));
 
     let first = admin.get("/operations?limit=2").await.1;
-    let second = admin.get(&format!("/operations?limit=2&cursor={}", first["next"].as_str().expect("a further page"))).await.1;
-    assert_eq!([column(&first, "id").len(), column(&second, "id").len()], [2, 1], "the pages go on past what can't be read");
+    let second = admin.get(&format!("/operations?limit=2&cursor={}", first["next"].as_str().expect("a next page"))).await.1;
+    assert_eq!([column(&first, "id").len(), column(&second, "id").len()], [2, 1], "pagination continues past unreadable rows");
     assert_eq!(admin.get("/operations/00000000-0000-7000-8000-000000000001").await.0, 500, "its plan can't be read");
     assert_eq!(counted(&panel), [r#"{table="audit_event"} 1"#, r#"{table="operation"} 3"#]);
 }

@@ -41,7 +41,7 @@ async fn the_admin_server_tells_the_same_as_the_words() {
     let address = Members::shared().await.addresses[0];
     let stats = admin_server::server_stats(open(address, 8080).await, LIMIT).await.unwrap();
     let (Answer::Serving { mode: one, srvr: a }, Answer::Serving { mode: other, srvr: b }) = (stats, srvr(address).await) else {
-        panic!("it does not serve")
+        panic!("the member is not serving")
     };
     assert_eq!((one, a.version, a.zxid.epoch()), (other, b.version, b.zxid.epoch()));
     assert!(admin_server::monitor(open(address, 8080).await, LIMIT).await.unwrap().unwrap().quorum_size == Some(3));

@@ -188,33 +188,33 @@ fn observed(wires: &[Wire]) -> ObservedEnsemble {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_hanging_member_becomes_unknown_and_comes_back() {
     let wired = Wired::start(11).await;
-    wired.until("all serve", |status| status.health == Health::Serves).await;
+    wired.until("all members are serving", |status| status.health == Health::Serves).await;
     wired.wire(2).becomes(Mode::Hang);
-    let status = wired.until("it is unknown", |status| status.members[2].state == MemberState::Unknown).await;
+    let status = wired.until("the member's state is unknown", |status| status.members[2].state == MemberState::Unknown).await;
     assert_eq!(status.quorum.voters, 3);
     assert!(status.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { myid: 3, .. })), "{:?}", status.findings);
-    assert!(status.members[2].srvr.is_some(), "the last answer is kept with its age");
+    assert!(status.members[2].srvr.is_some(), "the last response is kept with its age");
     wired.wire(2).becomes(Mode::Whole);
-    wired.until("it serves again", |status| status.health == Health::Serves).await;
+    wired.until("the member is serving again", |status| status.health == Health::Serves).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_port_that_refuses_is_a_member_that_is_down() {
     let mut wired = Wired::start(12).await;
-    wired.until("all serve", |status| status.health == Health::Serves).await;
+    wired.until("all members are serving", |status| status.health == Health::Serves).await;
     let address = wired.close(1);
-    let status = wired.until("it is down", |status| status.members[1].state == MemberState::Down).await;
+    let status = wired.until("the member is down", |status| status.members[1].state == MemberState::Down).await;
     let caused = |finding: &Finding| matches!(finding, Finding::MemberDown { myid: 2, cause: DownCause::ConnectionRefused, .. });
     assert!(status.findings.iter().any(caused), "{:?}", status.findings);
     let server = wired.servers[1];
     wired.wires[1] = Some(Wire::to(server, address).await);
-    wired.until("it serves again", |status| status.health == Health::Serves).await;
+    wired.until("the member is serving again", |status| status.health == Health::Serves).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
     let wired = Wired::start(13).await;
-    wired.until("all serve", |status| status.health == Health::Serves).await;
+    wired.until("all members are serving", |status| status.health == Health::Serves).await;
     let (before, _) = wired.wire(0).connections();
     let hurried = async {
         loop {
@@ -226,7 +226,7 @@ async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
             }
         }
     };
-    let (all, most) = timeout(Duration::from_secs(60), hurried).await.expect("it is asked again and again");
+    let (all, most) = timeout(Duration::from_secs(60), hurried).await.expect("the member is polled repeatedly");
     // One connection may still be closing when the next one opens.
     assert!(most <= 2, "{most} of {all} at once");
 }
@@ -234,20 +234,20 @@ async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
 #[tokio::test(flavor = "multi_thread")]
 async fn at_rest_a_member_is_asked_no_more_often_than_configured() {
     let wired = Wired::start(14).await;
-    wired.until("all serve and told everything", |status| status.health == Health::Serves && status.data_size.is_some()).await;
+    wired.until("all members are serving and fully polled", |status| status.health == Health::Serves && status.data_size.is_some()).await;
     sleep(Duration::from_millis(500)).await;
     let (before, _) = wired.wire(0).connections();
     sleep(Duration::from_secs(3)).await;
     let (after, _) = wired.wire(0).connections();
     // Three seconds give 15 `srvr` and 3 `mntr` polls, give or take 10%.
-    assert!((10..=22).contains(&(after - before)), "{} questions", after - before);
+    assert!((10..=22).contains(&(after - before)), "{} polls", after - before);
 }
 
 /// Each request to the client port adds a line to ZooKeeper's log.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_does_not_at_its_client_port() {
     let wired = Wired::start_with(15, true).await;
-    wired.until("all serve and told everything", |status| status.health == Health::Serves && status.data_size.is_some()).await;
+    wired.until("all members are serving and fully polled", |status| status.health == Health::Serves && status.data_size.is_some()).await;
     let (plainly, quietly) = (|| wired.wire(0).connections().0, || wired.admins[0].connections().0);
     let more = async |count: &dyn Fn() -> usize, than: usize| {
         let reached = async {
@@ -255,9 +255,10 @@ async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_doe
                 sleep(Duration::from_millis(20)).await;
             }
         };
-        timeout(Duration::from_secs(60), reached).await.expect("it is asked again and again");
+        timeout(Duration::from_secs(60), reached).await.expect("the member is polled repeatedly");
     };
-    let heard = || wired.present.board.find(&wired.name).and_then(|row| row.status.members[0].srvr.clone()).expect("it has answered");
+    let heard =
+        || wired.present.board.find(&wired.name).and_then(|row| row.status.members[0].srvr.clone()).expect("the member has responded");
     // The second round runs after the server has closed the keep-alive connection.
     for _ in 0..2 {
         let before = (plainly(), quietly());
@@ -271,6 +272,6 @@ async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_doe
     }
     wired.admins[0].becomes(Mode::Hang);
     more(&plainly, plainly() + 5).await;
-    let status = wired.present.board.find(&wired.name).expect("it is known").status;
+    let status = wired.present.board.find(&wired.name).expect("the ensemble has a status").status;
     assert_eq!(status.health, Health::Serves, "{:?}", status.findings);
 }

@@ -37,7 +37,7 @@ async fn a_write_whose_answer_is_lost_is_found_made() {
     wire.becomes(Mode::Unanswered);
     let set = |version| Write::Set { path: path("/there"), data: Some(b"second".to_vec()), version, czxid: None };
     let together = [set(0), create("/new"), Write::Delete { path: path("/new"), version: 0, czxid: None }];
-    let lost = near.write(&together, &mut Vec::new()).await.expect_err("no answer comes");
+    let lost = near.write(&together, &mut Vec::new()).await.expect_err("no response arrives");
     assert_eq!((lost.done, lost.sent), (0, 3));
     assert_eq!((far.has_made(&together[0]).await, far.has_made(&together[2]).await), (Some(true), Some(true)));
     assert_eq!(far.has_made(&set(1)).await, Some(false));

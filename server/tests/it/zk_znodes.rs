@@ -57,7 +57,7 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
     assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
     let again = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
-    assert!(std::sync::Arc::ptr_eq(&names, &again), "the list was asked for twice");
+    assert!(std::sync::Arc::ptr_eq(&names, &again), "the list was fetched twice");
     client.delete("/many/n-00000", None).await.unwrap();
     let told = async {
         loop {
@@ -67,7 +67,7 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
             }
         }
     };
-    let stat = timeout(Duration::from_secs(60), told).await.expect("its own server hears of it");
+    let stat = timeout(Duration::from_secs(60), told).await.expect("the session's server sees the deletion");
     let fresh = browsing.names.get(&orders(), &session, &many, &stat, MAX_SHOWN_NAME_BYTES).await.unwrap().unwrap();
     assert_eq!((fresh.len(), fresh.iter().next()), (19_999, Some("n-00001")));
 }
@@ -124,7 +124,7 @@ async fn one_session_serves_all_and_a_broken_one_is_made_anew_through_another_me
             }
         }
     };
-    let broken = timeout(Duration::from_secs(60), lost).await.expect("a session without a wire is lost");
+    let broken = timeout(Duration::from_secs(60), lost).await.expect("the session is lost once its connection is cut");
     assert!(matches!(broken, ReadError::Lost(_)), "{broken:?}");
     let third = opened(&browsing, &orders(), || hosts(&[wire.address, members.addresses[1]])).await;
     assert_eq!(third.pod, members.addresses[1].to_string());

@@ -49,7 +49,7 @@ impl Desk {
         let (panel, database) = signed_in_to(cluster).await;
         let address = known(&panel).await;
         let editor = program(&panel, "editor", "*").await;
-        panel.until("it serves", async || editor.get(&address).await.1["health"] == "serves").await;
+        panel.until("the ensemble is serving", async || editor.get(&address).await.1["health"] == "serves").await;
         let root = format!("/{name}-{:08x}", rand::random::<u32>());
         let desk = Self { panel, database, editor, address, root };
         desk.done("create", json!({ "path": desk.root, "text": "root" })).await;

@@ -35,7 +35,7 @@ impl TestBucket {
         };
         let this = Self { child: command.spawn().unwrap(), config: BackupConfig { s3: Some(s3), ..BackupConfig::default() }, _data: data };
         let archive = menagerie_integrations::archive::of(&this.config).unwrap().unwrap();
-        until("the store takes files", 120, async || archive.check().await.is_ok()).await;
+        until("the store accepts files", 120, async || archive.check().await.is_ok()).await;
         this
     }
 }

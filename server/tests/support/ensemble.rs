@@ -72,7 +72,7 @@ impl TestEnsemble {
     async fn in_namespace(namespace: &str, cluster: &ClusterConfig) -> Self {
         let client = kubernetes(cluster).await;
         let namespaces = Api::<Namespace>::all(client.clone());
-        until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("an answer").is_none()).await;
+        until("the namespace's name is free", 30, async || namespaces.get_opt(namespace).await.expect("a response").is_none()).await;
         namespaces.create(&PostParams::default(), &object(json!({"metadata": {"name": namespace}}))).await.expect("a namespace");
         Self { client, namespace: namespace.into(), kubelet: None, has_fixed_name: false }
     }

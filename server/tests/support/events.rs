@@ -52,7 +52,7 @@ impl Events {
     pub async fn bundle(&mut self) -> Vec<Told> {
         let mut told = Vec::new();
         while told.last().is_none_or(|last: &Told| last.id.is_none()) {
-            told.push(self.next(Duration::from_secs(20)).await.expect("the bundle ends with an id"));
+            told.push(self.next(Duration::from_secs(20)).await.expect("the batch ends with an ID"));
         }
         told
     }

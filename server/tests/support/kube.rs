@@ -81,7 +81,7 @@ impl Site {
         Api::all(client.clone()).create(&PostParams::default(), &object).await.unwrap();
         let (cluster, watching) = watched(panel_kubeconfig(), route, alone.then_some(&*namespace)).await;
         let site = Self { cluster, client, namespace, watching };
-        site.until("the first full state", async || site.cluster.state().ready.then_some(())).await;
+        site.until("the initial sync", async || site.cluster.state().ready.then_some(())).await;
         site
     }
 
@@ -89,7 +89,7 @@ impl Site {
     pub async fn over(other: &Site, route: Route) -> Self {
         let (cluster, watching) = watched(panel_kubeconfig(), route, Some(&other.namespace)).await;
         let site = Self { cluster, client: other.client.clone(), namespace: other.namespace.clone(), watching };
-        site.until("the first full state", async || site.cluster.state().ready.then_some(())).await;
+        site.until("the initial sync", async || site.cluster.state().ready.then_some(())).await;
         site
     }
 
@@ -144,7 +144,7 @@ impl Site {
             if let Some(found) = look().await {
                 return found;
             }
-            assert!(Instant::now() < end, "waited in vain for {what} in {}", self.namespace);
+            assert!(Instant::now() < end, "timed out waiting for {what} in {}", self.namespace);
             sleep(Duration::from_millis(100)).await;
         }
     }
@@ -185,7 +185,7 @@ impl Site {
 
     /// Waits until a standalone server serves.
     pub async fn serving_alone(&self, name: &str) {
-        self.until("it to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
+        self.until("the standalone server to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
     }
 
     /// Opens a super-user session through the production code.
@@ -194,7 +194,7 @@ impl Site {
         let password: SecretString = self.cluster.read_super_secret(&self.namespace, seen.super_secret.as_deref().unwrap()).await.unwrap();
         let address = self.cluster.reach(self.place(&seen, 0).unwrap()).await.unwrap().address;
         // A member refuses sessions for a moment after a leader change.
-        self.until("a session of the super-user", async || SuperUser::sign_in(&[address], &password).await.ok()).await
+        self.until("a super-user session", async || SuperUser::sign_in(&[address], &password).await.ok()).await
     }
 }
 

@@ -37,7 +37,7 @@ pub async fn lost_under_way(ensemble: &TestEnsemble, key: &str) {
 
 async fn hold(ensemble: &TestEnsemble, pod: &str, finalizers: Value) {
     let change = Patch::Merge(json!({"metadata": {"finalizers": finalizers}}));
-    ensemble.pods().patch(pod, &PatchParams::default(), &change).await.expect("the pod is held, or let go");
+    ensemble.pods().patch(pod, &PatchParams::default(), &change).await.expect("the finalizers are patched");
 }
 
 async fn relabel(ensemble: &TestEnsemble, key: &str, value: Value) {

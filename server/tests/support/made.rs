@@ -42,16 +42,16 @@ pub async fn make(services: &Services, form: &CreateForm, kind: &str) -> Operati
         let served = |cluster: &ClusterOffer| cluster.drivers.iter().any(|driver| driver.key() == form.driver);
         offer.clusters.iter().any(|cluster| cluster.namespaces.contains(&form.namespace) && served(cluster))
     };
-    until("the namespace and the kind are known", 30, knows).await;
+    until("the namespace and the driver are offered", 30, knows).await;
     let review = async || {
         let page = services.get_create(&admin(), form.clone()).await.unwrap();
         assert_eq!(page.faults, []);
-        let plan = page.plan.expect("a review");
+        let plan = page.plan.expect("a plan");
         assert_ne!(plan.verdict, PlanVerdict::Blocked, "{:?}", plan.guards);
         assert!(plan.writes.iter().any(|write| write.object.starts_with(kind)));
         plan
     };
     let confirm = async |plan: Plan| services.request_create(&admin(), form, "a new service", Some(&plan.fingerprint)).await;
-    let id = confirmed(review, confirm).await.expect("nothing speaks against it");
+    let id = confirmed(review, confirm).await.expect("the request is accepted");
     ended(services, &id, 180).await
 }

@@ -1,6 +1,6 @@
 //! Helpers shared by the two test binaries, `it` and `cluster`.
 
-#![expect(dead_code, reason = "each test program uses only a part")]
+#![expect(dead_code, reason = "each test binary uses only some helpers")]
 
 pub mod actor;
 pub mod alerts;

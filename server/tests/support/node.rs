@@ -28,7 +28,7 @@ pub fn last_words(namespace: &str) -> String {
 }
 
 /// A rule on the node's bridge that rejects a pod's outgoing connections to a port. It is removed when dropped.
-pub struct Refused(#[expect(dead_code, reason = "it counts by being there")] Rule);
+pub struct Refused(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
 
 impl Refused {
     pub fn to(pod_ip: &str, port: u16) -> Self {
@@ -39,7 +39,7 @@ impl Refused {
 /// A rule that discards the packets that a pod sends from a port. It is removed when dropped.
 ///
 /// Requests still arrive, and TCP retransmits the responses, so they arrive late.
-pub struct Unanswered(#[expect(dead_code, reason = "it counts by being there")] Rule);
+pub struct Unanswered(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
 
 impl Unanswered {
     pub fn by(pod_ip: &str, port: u16) -> Self {

@@ -37,7 +37,7 @@ pub async fn until(what: &str, seconds: u64, mut holds: impl AsyncFnMut() -> boo
 /// Waits until the ensemble is discovered and every voter is serving.
 pub async fn serves(services: &Services, name: &EnsembleName) {
     let health = || services.present.board.find(name).map(|row| row.status.health);
-    until(&format!("{name} serves"), 90, async || health() == Some(Health::Serves)).await;
+    until(&format!("{name} is healthy"), 90, async || health() == Some(Health::Serves)).await;
 }
 
 /// Plans an intent repeatedly until nothing blocks it, and returns that plan.
@@ -93,7 +93,7 @@ pub async fn ended(services: &Services, id: &OperationId, seconds: u64) -> Opera
     let operation = until_state(services, id, seconds, |operation| !operation.row.state.open()).await;
     // Plans and pages read the in-memory state, which is updated a moment later.
     let is_open = || services.open_operations.borrow().as_ref().is_some_and(|open| open.values().any(|row| row.id == *id));
-    until("the end is known in memory", 20, async || !is_open()).await;
+    until("the operation is no longer cached as open", 20, async || !is_open()).await;
     operation
 }
 
@@ -112,10 +112,10 @@ pub async fn until_state(services: &Services, id: &OperationId, seconds: u64, ho
 
 /// Scales an ensemble and asserts that its members report the new size.
 pub async fn scaled(services: &Services, name: &EnsembleName, to: u16) {
-    let id = ask(services, name, Intent::Scale { to }).await.expect("nothing speaks against it");
+    let id = ask(services, name, Intent::Scale { to }).await.expect("the request is accepted");
     let operation = ended(services, &id, 300).await;
     succeeded(&operation);
-    let status = services.present.board.find(name).expect("it is known").status;
+    let status = services.present.board.find(name).expect("the ensemble has a status").status;
     assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (to, to, to), "{}", story(&operation));
 }
 

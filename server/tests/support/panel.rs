@@ -122,7 +122,7 @@ pub async fn known(panel: &TestPanel) -> String {
     let shared = Members::shared().await;
     // Its objects are discovered before its members first respond, and znodes are only read through a member that has responded.
     let serves = |status: &Arc<EnsembleStatus>| status.name.namespace == shared.namespace && status.leader.is_some();
-    panel.until("an ensemble is known to serve", async || panel.panel.services.present.board.statuses().iter().any(serves)).await;
+    panel.until("the shared ensemble is serving", async || panel.panel.services.present.board.statuses().iter().any(serves)).await;
     format!("/ensembles/test/{}/zk", shared.namespace)
 }
 
@@ -135,7 +135,7 @@ impl TestPanel {
         let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
         let stalled = Duration::from_secs(config.limits.stalled_s.into());
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
-        let panel = server::build(config, &tasks, &stop).expect("the panel starts");
+        let panel = server::build(config, &tasks, &stop).expect("the server starts");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let (router, stopped) = (panel.router.clone(), stop.clone());
         tokio::spawn(async move {
@@ -146,18 +146,18 @@ impl TestPanel {
         let jar = Arc::new(Jar::default());
         let client = patient().cookie_provider(jar.clone()).redirect(Policy::none()).build().expect("a client");
         let started = Self { panel, url, client, jar, stop };
-        started.until("the panel is ready", async || started.get("/readyz").await.status() == StatusCode::OK).await;
+        started.until("the server is ready", async || started.get("/readyz").await.status() == StatusCode::OK).await;
         started
     }
 
     /// Sends a GET request with the client's cookies.
     pub async fn get(&self, path: &str) -> Response {
-        self.client.get(format!("{}{path}", self.url)).send().await.expect("an answer")
+        self.client.get(format!("{}{path}", self.url)).send().await.expect("a response")
     }
 
     /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
-        self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin").form(form).send().await.expect("an answer")
+        self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin").form(form).send().await.expect("a response")
     }
 
     /// Signs in as the first administrator.

@@ -40,11 +40,11 @@ impl TestDatabase {
     async fn copy_of(template: &str) -> Self {
         let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
-        let mut admin = PgConnection::connect(&server).await.expect("Postgres answers");
+        let mut admin = PgConnection::connect(&server).await.expect("Postgres is reachable");
         admin
             .execute(sqlx::AssertSqlSafe(format!("create database {name} template {template} strategy file_copy")))
             .await
-            .expect("a database can be made");
+            .expect("the database is created");
         let url = with_database(&server, &name);
         let store = Store::connect_lazy(&SecretString::from(url.clone())).unwrap();
         let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&by(SUPERUSER, &url)).unwrap());
@@ -84,7 +84,7 @@ async fn migrated_template() -> String {
     let digest = migrations.iter().fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum)).finalize();
     let template = format!("menagerie_template_{}", hex::encode(&digest[..8]));
     let _lock = environment::lock("database-template").await;
-    let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres answers");
+    let mut admin = PgConnection::connect(environment::database_url()).await.expect("Postgres is reachable");
     let found = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut admin).await.unwrap();
     if found.is_none() {
         // Migrate under another name, so that the template never exists half-migrated.

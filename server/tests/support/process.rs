@@ -32,7 +32,7 @@ pub async fn listens(address: SocketAddr) {
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("nobody listens on {address}");
+    panic!("nothing is listening on {address}");
 }
 
 /// Builds a command for a program that refuses to run as root. It runs as `nobody` if the tests run as root.

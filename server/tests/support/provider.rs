@@ -69,7 +69,7 @@ impl Provider {
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
-        panic!("the provider does not answer");
+        panic!("the provider is not responding");
     }
 }
 

@@ -66,12 +66,12 @@ pub struct Followed {
 impl Followed {
     pub async fn line(&mut self) -> String {
         let mut line = String::new();
-        timeout(SILENCE, self.lines.read_line(&mut line)).await.expect("the command says something").unwrap();
+        timeout(SILENCE, self.lines.read_line(&mut line)).await.expect("the command prints a line").unwrap();
         line
     }
 
     /// Waits for the command to exit, and returns its exit code.
     pub async fn ended(mut self) -> i32 {
-        timeout(LONGEST, self.child.wait()).await.expect("the command ends").unwrap().code().unwrap()
+        timeout(LONGEST, self.child.wait()).await.expect("the command exits").unwrap().code().unwrap()
     }
 }

@@ -26,7 +26,7 @@ pub enum AdminError {
     #[error("could not read the AdminServer's answer: {0}")]
     Body(String),
     /// The start of a response that can't be parsed.
-    #[error("an answer that is not the AdminServer's: {0:?}")]
+    #[error("unexpected response from the AdminServer port: {0:?}")]
     Foreign(String),
     /// The AdminServer's own error message.
     #[error("the AdminServer said: {0}")]

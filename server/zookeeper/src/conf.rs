@@ -15,7 +15,7 @@ pub enum Reply {
 
 /// The error for output that isn't ZooKeeper's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not an answer to conf: {0:?}")]
+#[error("invalid response to conf: {0:?}")]
 pub struct NotConf(pub String);
 
 /// Parses `key=value` lines.

@@ -29,20 +29,20 @@ const END_OF_MNTR: Duration = Duration::from_millis(200);
 /// The failure of a four-letter word.
 #[derive(Debug, thiserror::Error)]
 pub enum AskError {
-    #[error("no complete answer within {0:?}")]
+    #[error("no complete response within {0:?}")]
     Silent(Duration),
     /// The stream ended after this many bytes, before the response was complete.
-    #[error("the stream ended after {0} bytes of answer")]
+    #[error("the stream ended after {0} bytes of the response")]
     Ended(usize),
-    #[error("more than {LONGEST_ANSWER} bytes of answer")]
+    #[error("the response exceeds {LONGEST_ANSWER} bytes")]
     TooLong,
-    #[error("could not read the answer")]
+    #[error("could not read the response")]
     Broken(#[from] io::Error),
     /// The response is complete, but not from ZooKeeper.
-    #[error("an answer that is not ZooKeeper's: {0}")]
+    #[error("not a ZooKeeper response: {0}")]
     Foreign(String),
     /// The word is not on the server's whitelist.
-    #[error("the word is not in the whitelist")]
+    #[error("the four-letter word is not in the whitelist")]
     NotWhitelisted,
 }
 

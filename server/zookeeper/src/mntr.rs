@@ -18,7 +18,7 @@ pub enum Reply {
 
 /// The error for text that isn't a ZooKeeper response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not an answer to mntr: {0:?}")]
+#[error("invalid response to mntr: {0:?}")]
 pub struct NotMntr(pub String);
 
 /// Parses a response. Each line has a key and a value, separated by the first tab.

@@ -31,30 +31,30 @@ const RECONFIG_IN_PROGRESS: i32 = -14;
 /// A failure to read or change the configuration.
 #[derive(Debug, thiserror::Error)]
 pub enum ReconfigError {
-    #[error("the configuration is another one by now (BadVersion)")]
+    #[error("the configuration has changed since it was read (BadVersion)")]
     BadVersion,
     /// Fewer than a majority of the new configuration's voters are in sync with the leader.
-    #[error("no majority of the new configuration is in step (NewConfigNoQuorum)")]
+    #[error("too few voters of the new configuration are in sync (NewConfigNoQuorum)")]
     NewConfigNoQuorum,
     /// The super-user password is wrong or missing.
     #[error("not the super-user (NoAuth)")]
     NoAuth,
     /// `reconfigEnabled` is false.
-    #[error("reconfig is switched off (ReconfigDisabled)")]
+    #[error("reconfig is disabled (ReconfigDisabled)")]
     Disabled,
-    #[error("another reconfig is under way (ReconfigInProgress)")]
+    #[error("another reconfig is in progress (ReconfigInProgress)")]
     InProgress,
     /// The server is older than 3.5, or standalone.
-    #[error("the server knows no reconfig (Unimplemented)")]
+    #[error("the server does not support reconfig (Unimplemented)")]
     Unimplemented,
     /// The server considers the new configuration invalid.
     #[error("the server refused the new configuration (BadArguments)")]
     BadArguments,
     /// `/zookeeper/config` is empty or can't be parsed.
-    #[error("no configuration to read")]
+    #[error("the configuration is missing or invalid")]
     NoConfig,
     /// The response was lost. Read the configuration again to see whether the change was applied.
-    #[error("no answer: read the configuration again")]
+    #[error("no response: read the configuration again")]
     Lost(#[source] Option<Error>),
     /// Any other ZooKeeper error code.
     #[error("the server refused the reconfig")]

@@ -66,7 +66,7 @@ pub struct Opening {
 
 /// A failure to open a session with any member.
 #[derive(Debug, thiserror::Error)]
-#[error("no member took the session")]
+#[error("no member accepted the session")]
 pub struct NoSession {
     /// The error from the last member that was tried, if any.
     source: Option<Error>,

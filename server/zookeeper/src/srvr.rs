@@ -18,7 +18,7 @@ pub enum Reply {
 
 /// The error for text that isn't a ZooKeeper response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not an answer to srvr: {0:?}")]
+#[error("invalid response to srvr: {0:?}")]
 pub struct NotSrvr(pub String);
 
 /// Parses a response. Ignores unknown lines, which later versions may add.

@@ -98,7 +98,7 @@ mod tests {
             let server = tokio::spawn(async move {
                 let mut greeting = [0; 5];
                 theirs.read_exact(&mut greeting).await.unwrap();
-                assert_eq!(greeting[..2], [22, 3], "a handshake");
+                assert_eq!(greeting[..2], [22, 3], "expected a handshake record");
                 theirs.write_all(answer).await.unwrap();
             });
             assert_eq!(answers(ours, Duration::from_secs(5)).await, Some(speaks), "{answer:?}");

@@ -43,10 +43,10 @@ const STATS_AT_ONCE: usize = 500;
 pub enum ReadError {
     #[error("no such znode")]
     NoNode,
-    #[error("the ACL refuses")]
+    #[error("the ACL denies access")]
     NoAuth,
     /// The session failed or the request timed out. A new session may succeed.
-    #[error("no answer")]
+    #[error("no response")]
     Lost(#[source] Option<Error>),
     #[error("could not read the znode")]
     Other(#[source] Error),

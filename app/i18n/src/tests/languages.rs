@@ -70,7 +70,7 @@ fn said(text: &str) -> String {
 #[test]
 fn no_sentence_of_the_chinese_catalogue_is_left_in_english() {
     let literals = literals("zh");
-    assert!(literals.len() > 400, "the sources are found");
+    assert!(literals.len() > 400, "too few string literals found");
     let is_key = |text: &str| text.chars().all(|c| c.is_ascii_lowercase() || c == '_');
     let left: Vec<_> = literals
         .iter()
@@ -131,7 +131,7 @@ fn the_english_catalogue_keeps_to_the_rules_for_words() {
     };
     let slips = |text: &str| SLIPS.into_iter().find(|slip| says(&text.to_lowercase(), slip));
     let all = literals("en");
-    assert!(all.len() > 400, "the sources are found");
+    assert!(all.len() > 400, "too few string literals found");
     let found: Vec<_> = all.into_iter().filter_map(|(file, text)| Some((file, slips(&text)?, text))).collect();
     assert!(found.is_empty(), "{found:#?}");
 }

@@ -151,10 +151,10 @@ mod tests {
         assert!(!credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &ZnodePath::root()), "outside the editor's path");
         assert!(credential("alpha/orders", Verb::ZnodeRead).is_for(&rights, &orders, &path));
         assert!(credential("*", Verb::ZnodeWrite).is_for(&rights, &orders, &path));
-        assert!(!credential("*", Verb::Admin).is_for(&rights, &orders, &path), "an editor is no administrator");
-        assert!(!credential("alpha/search", Verb::ZnodeRead).is_for(&rights, &orders, &path), "it is for others");
+        assert!(!credential("*", Verb::Admin).is_for(&rights, &orders, &path), "an editor is not an administrator");
+        assert!(!credential("alpha/search", Verb::ZnodeRead).is_for(&rights, &orders, &path), "outside the credential's scope");
         let token = rights.within(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
-        assert!(!credential("*", Verb::ZnodeWrite).is_for(&token, &orders, &path), "a token has no more than it was given");
+        assert!(!credential("*", Verb::ZnodeWrite).is_for(&token, &orders, &path), "beyond the token's limit");
     }
 
     #[test]

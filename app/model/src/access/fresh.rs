@@ -15,6 +15,6 @@ pub struct Fresh {
 /// Omits the secret.
 impl fmt::Debug for Fresh {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Fresh").field("name", &self.name).finish_non_exhaustive()
+        f.debug_struct("OneTimeSecret").field("name", &self.name).finish_non_exhaustive()
     }
 }

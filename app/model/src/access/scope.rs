@@ -33,7 +33,7 @@ pub enum Scope {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[error(
-    "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, each with `:/path` where it is about znodes alone"
+    "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path` to limit it to znodes"
 )]
 pub struct ScopeFault;
 

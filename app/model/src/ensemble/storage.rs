@@ -90,7 +90,7 @@ mod tests {
         let of = |data: Place, log: Place| Storage { data, log, beside: vec![] };
         assert_eq!(of(claim(false), claim(false)).lasts(), Some(true));
         assert_eq!((of(claim(false), Place::Pod).lasts(), of(claim(false), Place::Pod).weakest()), (Some(false), &Place::Pod));
-        assert_eq!(of(claim(true), claim(true)).lasts(), Some(false), "a claim that is being deleted keeps nothing");
+        assert_eq!(of(claim(true), claim(true)).lasts(), Some(false), "a claim that is being deleted isn't durable");
         assert_eq!((of(Place::Unknown, claim(false)).lasts(), of(Place::Unknown, Place::Node).lasts()), (None, Some(false)));
     }
 }

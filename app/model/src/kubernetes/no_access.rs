@@ -13,7 +13,7 @@ pub enum NoAccess {
     #[error("{0} cannot be read")]
     File(String),
     /// The kubeconfig or the in-cluster configuration is invalid.
-    #[error("the access cannot be used: {0}")]
+    #[error("the cluster credentials are unusable: {0}")]
     Unusable(String),
     /// The exec credential plugin failed.
     #[error("the sign-in program {program} {end}")]
@@ -34,7 +34,7 @@ pub enum ProgramEnd {
     #[error("failed{}", .0.map(|code| format!(" with exit code {code}")).unwrap_or_default())]
     Failed(Option<i32>),
     /// The plugin is still running.
-    #[error("does not end")]
+    #[error("has not exited")]
     Hangs,
     /// The plugin succeeded but printed no credentials.
     #[error("gave no credentials")]

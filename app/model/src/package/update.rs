@@ -73,7 +73,7 @@ mod tests {
         assert_eq!(obstacle("", None, false), Some(PackageObstacle::NothingEnabled));
         assert_eq!(obstacle("zookeeper-2", Some("9"), false), Some(PackageObstacle::Pending { version: "9".into() }));
         assert_eq!(obstacle("zookeeper-2", None, true), Some(PackageObstacle::NothingAsked));
-        assert_eq!(obstacle("", Some("9"), true), None, "what hangs can always be taken back");
+        assert_eq!(obstacle("", Some("9"), true), None, "a pending request can always be cancelled");
         let plain = PackageUpdate { from: String::new(), ..update("zookeeper-2", None) };
         assert_eq!(plain.wishing(false).obstacle, Some(PackageObstacle::NotOfThePlatform));
     }

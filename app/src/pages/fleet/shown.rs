@@ -164,9 +164,9 @@ mod tests {
         let lost = row("zk", Health::NoQuorum, 200);
         let one = |health| Some(vec![("zk".to_owned(), health)]);
         assert_eq!(told(&[], &lost, Some(Health::Serves)), one(Health::NoQuorum));
-        assert_eq!(told(&[], &lost, None), one(Health::NoQuorum), "one that was not listed");
-        assert_eq!(told(&[], &row("zk", Health::NoQuorum, 50), None), None, "it was so before the page was made");
-        assert_eq!(told(&[], &row("zk", Health::AtRisk, 200), Some(Health::NoQuorum)), None, "it gets better");
+        assert_eq!(told(&[], &lost, None), one(Health::NoQuorum), "not in the table");
+        assert_eq!(told(&[], &row("zk", Health::NoQuorum, 50), None), None, "failed before the page loaded");
+        assert_eq!(told(&[], &row("zk", Health::AtRisk, 200), Some(Health::NoQuorum)), None, "health improved");
         let better = row("zk", Health::AtRisk, 300);
         assert_eq!(told(std::slice::from_ref(&lost), &better, Some(Health::NoQuorum)), one(Health::AtRisk));
         assert_eq!(told(std::slice::from_ref(&lost), &row("zk", Health::Serves, 400), Some(Health::NoQuorum)), Some(Vec::new()));

@@ -57,7 +57,7 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
     let busy = process::processor(panel.pid())?.saturating_sub(used).as_secs_f64() / began.elapsed().as_secs_f64();
     report.told(&format!("a change in Kubernetes until its row arrives, {stream_count} streams: median"), median(&mut delays)?, "ms");
     report.below(&format!("the same, p99 of {} rows", delays.len()), percentile(&mut delays, 99)?, 200.0, "ms");
-    report.told("processor meanwhile", busy * 100.0, "% of a core");
+    report.told("CPU during these changes", busy * 100.0, "% of a core");
     Ok(())
 }
 

@@ -50,7 +50,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
     start::until_judged(visitor).await?;
     while sql(&format!("select exists ({IS_AGED}) and exists ({IS_RECORDED}{})", size().ensembles))? != "t" {
         if panel.started.elapsed() > Duration::from_secs(300) {
-            return Err(Failure::from("the history was not aged and recorded within five minutes: see panel.log"));
+            return Err(Failure::from("the history was not downsampled and recorded within five minutes: see panel.log"));
         }
         tokio::time::sleep(Duration::from_secs(2)).await;
     }
@@ -63,7 +63,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
         let page = visitor.visit(&path).await?.text().await?;
         times.push(began.elapsed().as_secs_f64() * 1e3);
         if page.matches("<figure").count() < 8 {
-            return Err(Failure::from(format!("{path} lacks charts")));
+            return Err(Failure::from(format!("{path} is missing charts")));
         }
     }
     report.below("page with the charts of a week, median", median(&mut times)?, 50.0, "ms");

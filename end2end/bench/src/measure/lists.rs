@@ -39,7 +39,7 @@ pub async fn measure(panel: &Panel, arguments: &Arguments, visitor: &Visitor, re
     report.rate("fleet page, 100 rows, against the same bytes from memory", page, 0.125);
     report.rate("list API, against listing the StatefulSets for each request", Pair { other: sets, ..list }, 100.0);
     report.rate("fleet page, against listing the StatefulSets for each request", Pair { other: sets, ..page }, 100.0);
-    report.below("memory under that load, at most", peak, 128.0, "MB");
+    report.below("peak memory under that load", peak, 128.0, "MB");
     Ok(())
 }
 
@@ -52,7 +52,7 @@ pub struct Pair {
 
 /// Alternates between Menagerie and a handler that serves the same bytes, and returns the median of each.
 async fn beside(panel: &str, path: &str, header: &str, answer: Response) -> Outcome<Pair> {
-    let content_type = answer.headers().get(CONTENT_TYPE).cloned().ok_or("an answer without a type")?;
+    let content_type = answer.headers().get(CONTENT_TYPE).cloned().ok_or("the response has no content type")?;
     let bytes = answer.bytes().await?;
     if !String::from_utf8_lossy(&bytes).contains("zk-0007") {
         return Err(format!("{path} doesn't list the fleet").into());

@@ -29,9 +29,9 @@ pub async fn run(target: &Target, seconds: u16) -> Outcome<Load> {
     let output = tokio::task::spawn_blocking(move || wrk.output()).await??;
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     if text.contains("Non-2xx") || text.contains("Socket errors") {
-        return Err(Failure::from(format!("wrk met errors at {}:\n{text}", target.url)));
+        return Err(Failure::from(format!("wrk reported errors at {}:\n{text}", target.url)));
     }
-    read(&text).ok_or_else(|| Failure::from(format!("could not read what wrk said:\n{text}")))
+    read(&text).ok_or_else(|| Failure::from(format!("could not parse wrk's output:\n{text}")))
 }
 
 /// Returns the run with the median request rate.

@@ -28,7 +28,11 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
             ours.push(timed(least, async { Ok(visitor.visit(&format!("{LOGS}{asked}")).await?.text().await?) }).await?);
             theirs.push(timed(lines, async { Ok(pods.logs("zk-single-0", &all).await?) }).await?);
         }
-        report.times(&format!("{lines} log lines: {figure}, beside all of them from Kubernetes"), median(&mut ours)?, median(&mut theirs)?);
+        report.times(
+            &format!("{lines} log lines: {figure}, against fetching all of them from Kubernetes"),
+            median(&mut ours)?,
+            median(&mut theirs)?,
+        );
     }
     Ok(())
 }
@@ -37,5 +41,9 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
 async fn timed(least: usize, text: impl Future<Output = Outcome<String>>) -> Outcome<f64> {
     let began = Instant::now();
     let (text, ms) = (text.await?, began.elapsed().as_secs_f64() * 1e3);
-    if text.matches("Expiring session").count() < least { Err(Failure::from("the answer lacks lines that were logged")) } else { Ok(ms) }
+    if text.matches("Expiring session").count() < least {
+        Err(Failure::from("the response is missing lines that were logged"))
+    } else {
+        Ok(ms)
+    }
 }

@@ -84,7 +84,7 @@ impl Visitor {
         let asked =
             client.post(format!("{}/api/v1/tokens", panel.url)).header(header::COOKIE, &cookie).header("sec-fetch-site", "same-origin");
         let answer: Value = asked.json(&wish).send().await?.error_for_status()?.json().await?;
-        let token = answer["secret"].as_str().ok_or("no secret in the answer")?.to_owned();
+        let token = answer["secret"].as_str().ok_or("no secret in the response")?.to_owned();
         Ok(Self { url: panel.url.clone(), client, cookie, token })
     }
 

@@ -9,7 +9,7 @@ use crate::Outcome;
 #[derive(Debug, Default)]
 pub struct Report(Vec<[String; 6]>);
 
-const HEAD: [&str; 6] = ["figure", "panel", "beside it", "ratio", "aim", "met"];
+const HEAD: [&str; 6] = ["figure", "Menagerie", "baseline", "ratio", "target", "met"];
 
 impl Report {
     /// Adds a value that must stay below `target`.

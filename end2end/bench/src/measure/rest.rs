@@ -12,7 +12,7 @@ pub async fn measure(panel: &Panel, how: &str, targets: Option<[f64; 2]>, report
     tokio::time::sleep(size().at_rest).await;
     let used = process::processor(panel.pid())?.saturating_sub(used);
     let percent = used.as_secs_f64() / began.elapsed().as_secs_f64() * 100.0;
-    let figures = [("processor", percent, "% of a core"), ("memory", process::resident_mb(panel.pid())?, "MB")];
+    let figures = [("CPU", percent, "% of a core"), ("memory", process::resident_mb(panel.pid())?, "MB")];
     for (index, (what, value, unit)) in figures.into_iter().enumerate() {
         let title = format!("{what} at rest, {how}");
         match targets {

@@ -25,8 +25,8 @@ pub async fn measure(mut panel: Panel, arguments: &Arguments, visitor: &Visitor,
         until_judged(visitor).await?;
         judged.push(panel.started.elapsed().as_secs_f64());
     }
-    report.below("start to the first answer with every ensemble", median(&mut named)?, 3.0, "s");
-    report.below("start until every ensemble is judged by its members' answers", median(&mut judged)?, 3.0, "s");
+    report.below("start to the first response with every ensemble", median(&mut named)?, 3.0, "s");
+    report.below("start until the health of every ensemble is known", median(&mut judged)?, 3.0, "s");
     Ok(panel)
 }
 
@@ -44,10 +44,10 @@ pub async fn until(visitor: &Visitor, filter: &str, holds: impl Fn(u64) -> bool)
         }
         tokio::time::sleep(LOOK).await;
     }
-    Err(Failure::from("the panel never knew every ensemble: see panel.log"))
+    Err(Failure::from("timed out waiting for Menagerie to list the ensembles: see panel.log"))
 }
 
 async fn total(visitor: &Visitor, filter: &str) -> Outcome<u64> {
     let page: Value = visitor.ask(&format!("/api/v1/ensembles?limit=1{filter}")).await?.json().await?;
-    page["total"].as_u64().ok_or_else(|| Failure::from("a list without a total"))
+    page["total"].as_u64().ok_or_else(|| Failure::from("the list has no total"))
 }

@@ -31,7 +31,7 @@ pub async fn measure(arguments: &Arguments, visitor: &Visitor, report: &mut Repo
         }
         let names = median(&mut names)?;
         report.times(&format!("first page of {count} znodes, against the names alone"), median(&mut fresh)?, names);
-        report.times("the same, names known", median(&mut known)?, names);
+        report.times("the same, names cached", median(&mut known)?, names);
     }
     Ok(())
 }

@@ -32,7 +32,7 @@ where
 pub async fn keep<W: Worker>(address: String, worker: W, every: Duration) {
     loop {
         if let Err(error) = live(&address, &worker, every).await {
-            eprintln!("{address}: {error}; a new session follows");
+            eprintln!("{address}: {error}; starting a new session");
         }
         sleep(PAUSE).await;
     }

@@ -48,7 +48,7 @@ pub async fn strike(site: &Site, dice: &mut Dice) -> Outcome {
     let (one, other) = if dice.percent(50) { (0, 1) } else { (1, 0) };
     let (replica, for_long) = (&site.replicas[one], dice.seconds(2.0, 12.0));
     for replica in site.replicas.iter().filter(|replica| replica.gave_up()) {
-        site.story.violation(ALL, 0, format!("replica {} ended by itself: see its log", replica.name));
+        site.story.violation(ALL, 0, format!("replica {} exited unexpectedly: see its log", replica.name));
         replica.start()?;
     }
     site.tally.fault(&format!("{fault:?}"));
@@ -108,7 +108,7 @@ async fn over(wires: &[&Wire], mode: Mode, for_long: Duration) {
 
 fn signal_saola(site: &Site, signal: &str) -> Outcome {
     let Ok(record) = fs::read_to_string(&site.play.saola_pid) else { return Ok(()) };
-    let pid = record.split_whitespace().next().ok_or("no PID of the stand-in")?;
+    let pid = record.split_whitespace().next().ok_or("the fake operator's PID file is empty")?;
     let mut command = Command::new("kill");
     command.args([signal, pid]);
     said(command, "").map(drop)

@@ -21,7 +21,7 @@ pub async fn drain(site: &Site, namespace: &str, members: &[(String, String, Str
         let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": name, "namespace": namespace } });
         let path = format!("create --raw /api/v1/namespaces/{namespace}/pods/{name}/eviction -f -");
         if let Err(refused) = site.node.kubectl_with(&path, &eviction.to_string()) {
-            site.story.tell(site.stage(namespace).ensemble, format!("the drain waits: {refused}"));
+            site.story.tell(site.stage(namespace).ensemble, format!("eviction refused: {refused}"));
         }
         sleep(Duration::from_secs(1)).await;
     }

@@ -39,7 +39,7 @@ pub fn taken(seen: &Timeline, namespace: &str, pod: &str, at: At) -> Taken {
     let left = voters.len() - 1 - lost.len();
     let quorum = if 2 * left > voters.len() { "the others still held a quorum" } else { "the others held no quorum" };
     Taken::Wrongly(format!(
-        "{pod} was taken away at {at} while {} was missing: {left} of {} voters were left, {quorum}",
+        "{pod} was removed at {at} while {} was missing: {left} of {} voters were left, {quorum}",
         lost.join(" and "),
         voters.len()
     ))

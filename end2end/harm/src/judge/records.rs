@@ -47,10 +47,7 @@ impl Records {
         lacking.extend(sqlx::query_scalar::<_, String>(WITHOUT_OUTCOME).fetch_all(&self.postgres).await?);
         let operations: Vec<(String, i64, i64)> = sqlx::query_as(OPERATIONS).fetch_all(&self.postgres).await?;
         lacking.extend(acts.iter().filter(|act| act.who == Who::Panel && !is_covered(act, &operations)).map(|act| {
-            format!(
-                "the panel did this at {} and no operation says so: {} {} {}/{}",
-                act.at, act.verb, act.resource, act.namespace, act.name
-            )
+            format!("Menagerie's write at {} belongs to no operation: {} {} {}/{}", act.at, act.verb, act.resource, act.namespace, act.name)
         }));
         let wishes = held(&self.wishes).clone();
         for (operation, wish) in &wishes {

@@ -58,6 +58,6 @@ mod tests {
         let controller = || deleted(9, Who::Controller("statefulset-controller".into()));
         assert_eq!(told(&[deleted(1, Who::Panel), controller()]).len(), 1);
         let by_hand = Act { resource: "statefulsets".into(), name: "zk".into(), ..deleted(2, Who::Somebody) };
-        assert!(told(&[deleted(1, Who::Panel), by_hand, controller()]).is_empty(), "somebody had it rolled");
+        assert!(told(&[deleted(1, Who::Panel), by_hand, controller()]).is_empty(), "a user started the rollout");
     }
 }

@@ -30,7 +30,7 @@ pub async fn token(url: &str, password: &Path) -> Outcome<String> {
     let wish = json!({ "name": format!("harm-{}", std::process::id()), "role": "admin", "scope": "*", "days": 2 });
     let asked = client.post(format!("{url}/api/v1/tokens")).header(header::COOKIE, cookie).header("sec-fetch-site", "same-origin");
     let answer: Value = asked.json(&wish).send().await?.error_for_status()?.json().await?;
-    Ok(answer["secret"].as_str().ok_or("no secret in the answer")?.to_owned())
+    Ok(answer["secret"].as_str().ok_or("no secret in the response")?.to_owned())
 }
 
 /// Returns the session cookie of a sign-in response, or `None` if the sign-in was rejected.

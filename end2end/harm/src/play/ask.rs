@@ -48,7 +48,7 @@ impl Player {
             }
             self.site.story.tell(self.word, format!("{deed:?} was refused: {why}"));
             if let Ok(next) = rest.post(&format!("{path}?dryRun=true"), &body, "").await {
-                self.site.story.tell(self.word, format!("what differs: {}", difference(&plan, &next)));
+                self.site.story.tell(self.word, format!("plan diff: {}", difference(&plan, &next)));
             }
             // The members' state keeps changing, so a different plan may apply by now.
             sleep(Duration::from_secs(1)).await;

@@ -52,7 +52,7 @@ impl Player {
             }
             if quiet.is_none() && began.elapsed() > PATIENCE {
                 quiet = Some((site.calm.quiet().await, Instant::now()));
-                site.story.tell(word, "it takes long: no more faults until it ends");
+                site.story.tell(word, "the operation is slow: pausing faults until it ends");
             }
             // Restart the timeout at each step: five members that each wait for their clients may take longer in total.
             if let Some((_, since)) = quiet.as_mut().filter(|_| operation["stepsDone"] != done) {
@@ -60,11 +60,7 @@ impl Player {
             }
             done = operation["stepsDone"].clone();
             if quiet.as_ref().is_some_and(|(_, since)| since.elapsed() > QUIET) {
-                site.story.violation(
-                    word,
-                    self.number,
-                    format!("{deed:?} comes no further, {QUIET:?} after the last fault: {}", told(&operation)),
-                );
+                site.story.violation(word, self.number, format!("{deed:?} is stuck, {QUIET:?} after the last fault: {}", told(&operation)));
                 self.wish(id, "abort").await;
                 return Ok("open".into());
             }
@@ -79,10 +75,10 @@ impl Player {
         match self.site.rest.post(&format!("/operations/{id}/{wish}"), &json!({}), &key).await {
             Ok(_) => {
                 self.site.records.wished(id, wish);
-                self.site.story.tell(self.word, format!("asked to {wish}"));
+                self.site.story.tell(self.word, format!("requested {wish}"));
             }
             // The operation has just ended or paused.
-            Err(refusal) => self.site.story.tell(self.word, format!("asked to {wish}: {}", refusal.kind)),
+            Err(refusal) => self.site.story.tell(self.word, format!("requested {wish}: {}", refusal.kind)),
         }
     }
 

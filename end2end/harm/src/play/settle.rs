@@ -48,7 +48,7 @@ impl Player {
             sleep(Duration::from_secs(1)).await;
         }
         if volumes && left > 0 || !volumes && left < usize::from(self.size) {
-            let why = format!("the volumes should {}, and {left} of {} are there", if volumes { "go" } else { "stay" }, self.size);
+            let why = format!("the volumes should {}, and {left} of {} remain", if volumes { "be deleted" } else { "be kept" }, self.size);
             self.site.story.violation(self.word, self.number, why);
         }
         // If nothing is left, the next ensemble reuses the name.
@@ -104,16 +104,16 @@ impl Player {
                         return Ok(());
                     }
                     // The members' data has diverged, so the ensemble is discarded.
-                    self.site.story.say(self.word, format!("{why} As its plans said, this release of ZooKeeper loses some"));
+                    self.site.story.say(self.word, format!("{why} The plans warned that this ZooKeeper release loses writes"));
                     self.site.tally.known_loss(lost.len());
                     return self.renew();
                 }
-                Err(error) => self.site.story.tell(self.word, format!("could not look for the writes yet: {error}")),
+                Err(error) => self.site.story.tell(self.word, format!("could not verify the writes yet: {error}")),
             }
             sleep(Duration::from_secs(2)).await;
         }
         let quorum = self.site.eyes.with(|seen| seen.has_quorum(&self.namespace, At::now()));
-        self.site.story.say(self.word, format!("nobody could look for the writes; the members hold a quorum: {quorum}"));
+        self.site.story.say(self.word, format!("could not verify the writes; quorum: {quorum}"));
         Ok(())
     }
 
@@ -125,6 +125,6 @@ impl Player {
             let open = spec["ports"].as_array().into_iter().flatten().any(|port| port["port"] == 2_181);
             spec["clusterIP"].as_str().filter(|ip| open && *ip != "None").map(|ip| format!("{ip}:2181"))
         });
-        Ok(found.ok_or("no Service leads to the client port")?)
+        Ok(found.ok_or("no Service exposes the client port")?)
     }
 }

@@ -21,7 +21,7 @@ impl Player {
             let Some((deed, id)) = self.offered(&done).await? else {
                 let state =
                     site.eyes.with(|seen| seen.present(&self.namespace)).into_iter().map(|(name, _, _, state)| format!("{name} {state:?}"));
-                let why = format!("no deed leads out ({}); done before: {done:?}", state.collect::<Vec<_>>().join(", "));
+                let why = format!("no action can recover the ensemble ({}); already tried: {done:?}", state.collect::<Vec<_>>().join(", "));
                 if quorum {
                     site.story.violation(word, self.number, why);
                 } else {
@@ -37,7 +37,7 @@ impl Player {
                 return Ok(true);
             }
         }
-        site.story.violation(word, self.number, format!("what was offered did not lead out: {done:?}"));
+        site.story.violation(word, self.number, format!("the available actions did not recover the ensemble: {done:?}"));
         Ok(false)
     }
 
@@ -53,7 +53,7 @@ impl Player {
                 }
             }
             if Instant::now() > end {
-                self.site.story.tell(self.word, format!("all of this is blocked:\n      {}", blocked.join("\n      ")));
+                self.site.story.tell(self.word, format!("all remedies are blocked:\n      {}", blocked.join("\n      ")));
                 return Ok(None);
             }
             sleep(Duration::from_secs(4)).await;

@@ -1,4 +1,4 @@
-//! What operations may be refused with: for each status when, and every kind with its words as an example. Operations refer to these answers.
+//! The error responses that operations refer to, each with a description and an example of every problem kind.
 
 mod packages;
 
@@ -23,16 +23,16 @@ use utoipa::{
 
 use super::super::wire::Problem;
 
-/// An answer that operations have in common.
+/// An error response that several operations share.
 pub(super) struct Promise {
-    /// Its name among the document's answers.
+    /// The key in `components.responses`. It is part of the released document.
     pub name: &'static str,
     pub status: u16,
     when: &'static str,
     kinds: Vec<AppError>,
 }
 
-/// The operations that an answer belongs to.
+/// Returns whether the response called `name` applies to an operation.
 pub(super) fn belongs(name: &str, method: &HttpMethod, path: &str, has_if_match: bool) -> bool {
     let (posts, deletes) = (*method == HttpMethod::Post, *method == HttpMethod::Delete);
     let of_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
@@ -67,7 +67,6 @@ pub(super) fn belongs(name: &str, method: &HttpMethod, path: &str, has_if_match:
     }
 }
 
-/// All of them.
 pub(super) fn all() -> Vec<Promise> {
     let ensemble = || EnsembleName::new("alpha", "orders", "zk-orders");
     let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
@@ -77,38 +76,48 @@ pub(super) fn all() -> Vec<Promise> {
         promise(
             "Meaningless",
             400,
-            "A parameter, the body or a cursor means nothing; `field` names which.",
+            "A parameter, the body or a cursor is invalid; `field` names it.",
             vec![
-                AppError::BadParameter { name: "health".into(), why: "`fine` is none of its words.".into() },
+                AppError::BadParameter { name: "health".into(), why: "`fine` is not an allowed value.".into() },
                 AppError::BadCursor,
                 AppError::BadRequest,
             ],
         ),
-        promise("Unknown", 401, "No token, or one that is unknown, ended or revoked.", vec![AppError::SignedOut, AppError::TokenRefused]),
-        promise("Forbidden", 403, "The roles, or the token's limit, do not give it.", vec![AppError::Forbidden { verb: Verb::Restart }]),
-        promise("NoEnsemble", 404, "It is not there, or may not be seen.", vec![AppError::NoEnsemble { name: ensemble() }]),
+        promise("Unknown", 401, "The token is missing, unknown, expired or revoked.", vec![AppError::SignedOut, AppError::TokenRefused]),
+        promise(
+            "Forbidden",
+            403,
+            "The caller's roles or the token's limit do not permit this.",
+            vec![AppError::Forbidden { verb: Verb::Restart }],
+        ),
+        promise(
+            "NoEnsemble",
+            404,
+            "The ensemble does not exist or is not visible to the caller.",
+            vec![AppError::NoEnsemble { name: ensemble() }],
+        ),
         promise(
             "NoObject",
             404,
-            "The ensemble or the object is not there, or may not be seen.",
+            "The ensemble or the object does not exist or is not visible to the caller.",
             vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoObject { object: "Pod zk-orders-7".into() }],
         ),
         promise(
             "Unreadable",
             403,
-            "The roles do not give it, or Kubernetes does not let the panel read the object.",
+            "The caller's roles do not permit this, or Menagerie lacks permission to read the Kubernetes object.",
             vec![AppError::Forbidden { verb: Verb::View }, AppError::PanelForbidden { permission: Permission::of("get", "", "pods") }],
         ),
         promise(
             "NoZnode",
             404,
-            "The ensemble or the znode is not there, or may not be seen.",
+            "The ensemble or the znode does not exist or is not visible to the caller.",
             vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoZnode { path: ZnodePath::root() }],
         ),
         promise(
             "Denied",
             403,
-            "The roles do not give it, the ACL of the znode does not, or the ensemble refuses the credentials.",
+            "The caller's roles or the znode's ACL do not permit this, or the ensemble rejects the credentials.",
             vec![
                 AppError::Forbidden { verb: Verb::ZnodeRead },
                 AppError::ZnodeDenied { path: ZnodePath::root() },
@@ -116,12 +125,17 @@ pub(super) fn all() -> Vec<Promise> {
                 AppError::EnsembleTls { name: ensemble(), fault: TlsFault::NoCertificates },
             ],
         ),
-        promise("NoOperation", 404, "It is not there, or may not be seen.", vec![AppError::NoOperation { id: operation().0 }]),
-        promise("NoGrant", 404, "It is not there (any more).", vec![AppError::NoAccount, AppError::NoSuchGrant]),
+        promise(
+            "NoOperation",
+            404,
+            "The operation does not exist or is not visible to the caller.",
+            vec![AppError::NoOperation { id: operation().0 }],
+        ),
+        promise("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant]),
         promise(
             "Conflict",
             409,
-            "Busy, blocked or outdated: `kind` says which, `operation` names the one in the way.",
+            "The ensemble is busy, or the plan is blocked or outdated; see `kind`. `operation` names any conflicting operation.",
             vec![
                 AppError::Busy { operation: operation() },
                 AppError::Blocked { fact: Box::new(GuardFact::VoterDown { myid: 3, cause: None }) },
@@ -132,47 +146,52 @@ pub(super) fn all() -> Vec<Promise> {
         promise(
             "ZnodeConflict",
             409,
-            "The znode has changed, or cannot be changed so. Nothing was written, unless the detail says otherwise.",
+            "The znode has changed, or the change is not possible. Nothing was written, unless the detail says otherwise.",
             vec![AppError::ZnodeBlocked { path: ZnodePath::root(), obstacle: ZnodeObstacle::Changed { version: 4 } }],
         ),
         promise(
             "BackupConflict",
             409,
-            "There can be no such backup, restore or snapshot now.",
+            "The backup, restore or snapshot is not currently possible.",
             vec![AppError::BackupBlocked { obstacle: BackupObstacle::NotEmpty }],
         ),
-        promise("LastAdministrator", 409, "Nobody would be left who may do everything.", vec![AppError::LastAdmin, AppError::NotNow]),
+        promise("LastAdministrator", 409, "No administrator of the whole fleet would remain.", vec![AppError::LastAdmin, AppError::NotNow]),
         promise("Changed", 412, "`If-Match` no longer matches.", vec![AppError::Changed]),
-        promise("TooLarge", 413, "The body is longer than 64 KiB; with the data of a znode, than 3 MB.", vec![AppError::TooLarge]),
+        promise(
+            "TooLarge",
+            413,
+            "The body exceeds 64 KiB. Znode requests may have 3 MB, or 12 MiB if they hold at most 10,000 values.",
+            vec![AppError::TooLarge],
+        ),
         promise("NoJson", 415, "The body is not JSON.", vec![AppError::NoJson]),
         promise(
             "Invalid",
             422,
-            "A field is wrong (`field` names it), or the Idempotency-Key was used for another request.",
+            "A field is invalid (`field` names it), or the Idempotency-Key was used for another request.",
             vec![missing(Field::Reason), AppError::WrongPassword, AppError::KeyReused],
         ),
         promise(
             "BadPath",
             422,
-            "`path` is not the path of a znode.",
+            "`path` is not a valid znode path.",
             vec![AppError::BadPath { path: "/a//b".into(), fault: PathFault::EmptyOrRelativePart }],
         ),
         promise(
             "TooFast",
             429,
-            "Requests come too fast, or too many streams are open; `Retry-After` says how long to wait.",
+            "The rate limit was exceeded, or too many streams are open; `Retry-After` says how long to wait.",
             vec![AppError::TooFast { wait_s: 1 }, AppError::TooManyStreams { most: 256 }],
         ),
         promise(
             "Broken",
             500,
-            "Ours to mend. `requestId` leads to the log.",
+            "An internal error. Search the server log for `requestId`.",
             vec![AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() }],
         ),
         promise(
             "Away",
             503,
-            "Postgres, a cluster or an ensemble does not answer now, or the panel has just started. Nothing was done.",
+            "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. Nothing was changed.",
             vec![
                 AppError::Starting,
                 AppError::CannotRecord,
@@ -186,7 +205,6 @@ pub(super) fn all() -> Vec<Promise> {
 }
 
 impl Promise {
-    /// As the document has it.
     pub fn answer(&self) -> Response {
         let example = |kind: &AppError| -> (String, Example) {
             let value = serde_json::to_value(Problem::of(kind)).unwrap_or_default();
@@ -205,7 +223,7 @@ impl Promise {
     }
 }
 
-/// A header of an answer.
+/// Describes a response header.
 pub(super) fn header(kind: Type, says: &str) -> Header {
     HeaderBuilder::new().schema(ObjectBuilder::new().schema_type(kind).build()).description(Some(says)).build()
 }

@@ -1,4 +1,4 @@
-//! Schemas as generators of clients like them: items of a page by name, and what an answer always has as always there.
+//! Adjusts schemas for client generators: page items become references, and nullable response fields become required.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,6 @@ use utoipa::openapi::{
     schema::{ArrayItems, Object, SchemaType, Type},
 };
 
-/// Tidies all of them.
 pub(super) fn tidy(document: &mut OpenApi) {
     let asked = asked(document);
     let Some(components) = &mut document.components else { return };
@@ -31,7 +30,7 @@ pub(super) fn tidy(document: &mut OpenApi) {
     }
 }
 
-/// The schemas of bodies that are sent to the panel: there, absent is as good as null.
+/// Returns the names of the request body schemas, in which an omitted field means the same as null.
 fn asked(document: &OpenApi) -> BTreeSet<String> {
     let bodies = document.paths.paths.values().filter_map(|item| item.post.as_ref()?.request_body.as_ref());
     let schemas = bodies.flat_map(|body| body.content.values()).filter_map(|content| content.schema.as_ref());
@@ -42,7 +41,7 @@ fn asked(document: &OpenApi) -> BTreeSet<String> {
     schemas.filter_map(name).collect()
 }
 
-/// An answer says null where nothing is known, and leaves nothing out that may be null.
+/// Marks nullable fields as required, because responses send null rather than omit them.
 fn always_there(schema: &mut Schema) {
     match schema {
         Schema::Object(object) => {

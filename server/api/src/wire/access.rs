@@ -2,13 +2,13 @@ use menagerie_model::{access, access::TokenRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// A role on a part of the fleet.
+/// A role within a scope.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}))]
 pub struct Binding {
-    /// Its id; null where it is a token's limit, or follows from a group.
+    /// The binding's ID; null for a token's limit or a role granted through a group.
     pub id: Option<String>,
-    /// The group of the company's sign-in that gives it; absent where it was bound to the account itself.
+    /// The OIDC group that grants the role. Absent if the role is bound directly to the account.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub group: Option<String>,
@@ -25,26 +25,26 @@ impl From<&access::Binding> for Binding {
     }
 }
 
-/// Who asks, and what they may do.
+/// The caller's identity and permissions.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "token": "checkout-ci (mng_x7Qa)", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
     "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"}, "verbs": ["view", "znode_read"]}))]
 pub struct Me {
-    /// The account's id.
+    /// The account's ID.
     pub id: String,
     pub name: String,
-    /// The token that asks, as its name and hint.
+    /// The name and hint of the token used for this request.
     pub token: Option<String>,
     /// The account's roles.
     pub bindings: Vec<Binding>,
-    /// The token's limit.
+    /// The role and scope that the token is limited to.
     pub limit: Option<Binding>,
-    /// Verbs that are given anywhere.
+    /// The verbs granted in at least one scope.
     #[schema(example = json!(["view", "znode_read"]))]
     pub verbs: Vec<&'static str>,
 }
 
-/// A token; its secret is never told again.
+/// An API token, without its secret.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "name": "checkout-ci", "hint": "mng_x7Qa", "account": "mei",
@@ -55,7 +55,7 @@ pub struct Token {
     pub name: String,
     /// The first characters of the secret.
     pub hint: String,
-    /// Whose it is.
+    /// The name of the account that owns the token.
     pub account: String,
     pub limit: Binding,
     #[schema(format = DateTime)]
@@ -84,7 +84,7 @@ impl From<TokenRow> for Token {
     }
 }
 
-/// A token to be made. A token makes no tokens: ask with a web session.
+/// A request to create an API token. It requires a web session, because tokens cannot create tokens.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"name": "checkout-ci", "role": "viewer", "scope": "alpha/orders", "days": 30}))]
@@ -95,21 +95,21 @@ pub struct NewToken {
     pub role: String,
     #[schema(example = "alpha/orders")]
     pub scope: String,
-    /// 1 to 365.
+    /// The lifetime in days, 1 to 365.
     #[schema(example = 30, minimum = 1, maximum = 365)]
     pub days: u16,
-    /// Whose: an account's id; one's own where it is absent.
+    /// The ID of the account that will own the token. Defaults to the caller's.
     #[serde(default)]
     #[schema(nullable = false)]
     pub account: String,
 }
 
-/// A secret, told this once.
+/// A secret that is returned only once.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "secret": "mng_x7QaT4nS0vW1…"}))]
 pub struct Secret {
-    /// Of the token or account that was made.
+    /// The ID of the token or account.
     pub id: String,
-    /// The token's or password's text; null for a program, which has no password.
+    /// The token or password; null for a service account, which has no password.
     pub secret: Option<String>,
 }

@@ -1,4 +1,4 @@
-//! What actions are asked with: each body, with the reason for the audit and the plan that was read.
+//! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan fingerprint.
 
 use menagerie_model::{
     action::create::{CreateForm, REQUIRED},
@@ -7,25 +7,25 @@ use menagerie_model::{
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-/// Why, and the plan that was read.
+/// The confirmation of an action.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
 pub struct Confirm {
-    /// Kept in the audit; at most 500 characters. A plan needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,
-    /// A plan's `fingerprint`: then just that plan is done, or nothing.
+    /// The `fingerprint` from a dry run. If set, the request fails if the plan has changed.
     pub plan: Option<String>,
 }
 
-/// The number of voters, why, and the plan that was read.
+/// A request to change the number of voters.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"members": 5, "reason": "CHG-1043: third zone", "plan": "3f1c9a"}))]
 pub struct ScaleTo {
-    /// 1, 3, 5, 7 or 9.
+    /// The number of voters: 1, 3, 5, 7 or 9.
     #[schema(example = 5)]
     pub members: u16,
     #[serde(default)]
@@ -34,12 +34,12 @@ pub struct ScaleTo {
     pub plan: Option<String>,
 }
 
-/// The member that is lost, why it is replaced, and the plan that was read.
+/// A request to replace a lost member.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"member": 2, "reason": "INC-207: node-7 is gone", "plan": "3f1c9a"}))]
 pub struct ReplaceMember {
-    /// Its `myid`.
+    /// The member's `myid`.
     #[schema(example = 2)]
     pub member: u8,
     #[serde(default)]
@@ -48,12 +48,12 @@ pub struct ReplaceMember {
     pub plan: Option<String>,
 }
 
-/// Who restarts the members, why, and the plan that was read.
+/// A request to restart all members.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
 pub struct Restart {
-    /// Without it this panel does.
+    /// The restart method. Defaults to `panel`.
     #[serde(default)]
     #[schema(inline, example = "panel", nullable = false)]
     pub by: By,
@@ -63,8 +63,11 @@ pub struct Restart {
     pub plan: Option<String>,
 }
 
-/// `panel`: one pod after the other, the leader last. `owner`: whoever runs the ensemble, by its own trigger. `annotation`: the same by an
-/// annotation of the pods, which OpenSaola alone has beside its own.
+/// The restart method.
+///
+/// - `panel`: Menagerie restarts one pod at a time, leader last.
+/// - `owner`: the ensemble's operator or controller restarts the pods, through its own trigger.
+/// - `annotation`: like `owner`, but triggered by a pod annotation. Only OpenSaola has this in addition to its own trigger.
 #[derive(Clone, Copy, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum By {
@@ -84,12 +87,12 @@ impl From<By> for RestartBy {
     }
 }
 
-/// What becomes of the data, why, and the plan that was read.
+/// A request to delete an ensemble.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"volumes": false, "reason": "CHG-1045: moved to another cluster", "plan": "3f1c9a"}))]
 pub struct Delete {
-    /// Whether the members' volumes are deleted, too, with all data. Without it they stay.
+    /// Also delete the members' volumes and all their data. By default they are kept.
     #[serde(default)]
     #[schema(example = false, nullable = false)]
     pub volumes: bool,
@@ -99,12 +102,12 @@ pub struct Delete {
     pub plan: Option<String>,
 }
 
-/// The version of ZooKeeper, why, and the plan that was read.
+/// A request to change the ZooKeeper version.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"version": "3.9.4", "reason": "CHG-1045: the newest release", "plan": "3f1c9a"}))]
 pub struct UpgradeTo {
-    /// One of the versions on offer for whoever runs the ensemble.
+    /// One of the versions available for the ensemble's driver.
     #[schema(example = "3.9.4")]
     pub version: String,
     #[serde(default)]
@@ -113,7 +116,7 @@ pub struct UpgradeTo {
     pub plan: Option<String>,
 }
 
-/// A new ensemble. What is absent has the create form's value.
+/// A request to create an ensemble. Omitted fields have the same defaults as in the web UI.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-new", "members": 3, "version": "3.9.4", "cpu": "250m",
@@ -128,7 +131,7 @@ pub struct NewEnsemble {
     pub namespace: String,
     #[schema(example = "zk-new")]
     pub name: String,
-    /// 1, 3, 5, 7 or 9.
+    /// The number of voters: 1, 3, 5, 7 or 9.
     #[schema(example = 3)]
     pub members: u16,
     #[schema(example = "3.9.4")]
@@ -142,27 +145,27 @@ pub struct NewEnsemble {
     #[schema(example = "1Gi")]
     pub storage: Option<String>,
     pub storage_class: Option<String>,
-    /// What becomes of the data: `retain` (the default), `delete`, or `ephemeral` (pravega only).
+    /// The volume policy: `retain` (the default), `delete`, or `ephemeral` (pravega only).
     #[schema(example = "retain")]
     pub volumes: Option<String>,
-    /// Whether a NetworkPolicy keeps all ports but the clients' to the members and this panel. Without it there is one. For `stateful_set` only.
+    /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie. Defaults to true. For `stateful_set` only.
     #[schema(example = true)]
     pub network_policy: Option<bool>,
-    /// Labels that a node must have, `key=value`, one a line.
+    /// Required node labels as `key=value`, one per line.
     #[schema(example = "disk=ssd")]
     pub node_selector: Option<String>,
-    /// Taints of nodes that are tolerated, as kubectl writes them, one a line.
+    /// Tolerated node taints in kubectl syntax, one per line.
     #[schema(example = "dedicated=zk:NoSchedule")]
     pub tolerations: Option<String>,
     /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or `required_zone`.
     #[schema(example = "required_hostname")]
     pub anti_affinity: Option<String>,
-    /// Labels of the pods, `key=value`, one a line.
+    /// Pod labels as `key=value`, one per line.
     #[schema(example = "team=orders")]
     pub labels: Option<String>,
-    /// Annotations of the pods, `key=value`, one a line.
+    /// Pod annotations as `key=value`, one per line.
     pub annotations: Option<String>,
-    /// Whether it takes over the volumes that a deleted ensemble of the name left, with their data: see `listObjects`.
+    /// Reuse the volumes and data left by a deleted ensemble of the same name. See `listObjects`.
     #[serde(default)]
     #[schema(example = false)]
     pub take_over: bool,
@@ -173,7 +176,6 @@ pub struct NewEnsemble {
 }
 
 impl NewEnsemble {
-    /// The form that says the same.
     pub fn form(&self) -> CreateForm {
         let usual = CreateForm::default();
         let or = |given: &Option<String>, usual: String| given.clone().unwrap_or(usual);

@@ -7,7 +7,7 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// One time that a rule held.
+/// One firing of an alert rule.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha/orders/zk-orders", "rule": "latency", "severity": "warning", "since": "2026-12-25T03:04:11Z",
@@ -15,9 +15,9 @@ use utoipa::ToSchema;
     "resolvedAt": null, "acknowledgedBy": "mei", "mutedUntil": null}))]
 pub struct Alert {
     pub id: String,
-    /// `cluster/namespace/name`; `cluster` or `*` where that or Menagerie itself is the cause.
+    /// `cluster/namespace/name` for an ensemble, `cluster` for a cluster, or `*` for Menagerie itself.
     pub scope: String,
-    /// As `listAlertRules` tells it.
+    /// The `rule` value from `listAlertRules`.
     pub rule: &'static str,
     /// `critical` or `warning`.
     pub severity: &'static str,
@@ -25,13 +25,13 @@ pub struct Alert {
     pub since: String,
     #[schema(format = DateTime)]
     pub resolved_at: Option<String>,
-    /// Why it fired; empty where the rule says all.
+    /// Why the alert fired; empty if the rule is self-explanatory.
     pub fact: String,
     pub advice: &'static str,
     pub acknowledged_by: Option<String>,
     #[schema(format = DateTime)]
     pub muted_until: Option<String>,
-    /// Receivers that have confirmed it, while it fires.
+    /// The receivers that have confirmed delivery, while the alert is firing.
     pub sent_to: Vec<String>,
 }
 
@@ -54,13 +54,13 @@ impl Alert {
     }
 }
 
-/// Alerts that are not sent for a while.
+/// A temporary suppression of alert notifications.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha/orders", "rule": null, "reason": "CHG-1071: new nodes", "by": "mei", "until": "2026-12-25T07:00:00Z"}))]
 pub struct Mute {
     pub id: String,
     pub scope: String,
-    /// Null for all.
+    /// The muted rule; null for all rules.
     pub rule: Option<&'static str>,
     pub reason: String,
     pub by: String,
@@ -74,16 +74,16 @@ impl From<(alert::Mute, bool)> for Mute {
     }
 }
 
-/// What to mute.
+/// A request to mute alerts.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"scope": "alpha/orders", "hours": 4, "reason": "CHG-1071: new nodes"}))]
 pub struct NewMute {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
     scope: String,
-    /// All, without one.
+    /// The rule to mute. Defaults to all rules.
     rule: Option<String>,
-    /// 1 to 2,160.
+    /// The duration in hours, 1 to 2,160.
     hours: u32,
     /// At most 500 characters.
     reason: String,
@@ -95,20 +95,20 @@ impl From<NewMute> for MuteForm {
     }
 }
 
-/// A rule as it is applied.
+/// An alert rule with its effective threshold.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"rule": "latency", "severity": "warning", "unit": "milliseconds", "limit": 10, "seconds": 60, "off": false, "value": 2}))]
 pub struct AlertRule {
-    /// A word that stays the same.
+    /// The rule's stable identifier.
     pub rule: &'static str,
     pub severity: &'static str,
-    /// Of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds`, or `days`, which fire below the limit.
+    /// The unit of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds` or `days`. Rules in `days` fire below the limit.
     pub unit: Option<&'static str>,
     pub limit: Option<u32>,
-    /// For how long it must hold.
+    /// How long the condition must hold before the alert fires.
     pub seconds: u32,
     pub off: bool,
-    /// The worst member's now, where one ensemble was asked for.
+    /// The worst member's current value, if the requested scope is a single ensemble.
     pub value: Option<u32>,
 }
 
@@ -133,7 +133,7 @@ impl From<RuleRow> for AlertRule {
     }
 }
 
-/// What counts for a rule in a part of the fleet.
+/// An override of a rule's defaults within a scope.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha", "labels": "tier=batch", "rule": "latency", "limit": 100, "seconds": 60, "off": false, "by": "mei"}))]
 pub struct Threshold {
@@ -162,19 +162,19 @@ impl From<(alert::Threshold, bool)> for Threshold {
     }
 }
 
-/// What shall count. What is left out is the rule's own.
+/// A request to set a threshold. Omitted values use the rule's defaults.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"scope": "alpha", "labels": "tier=batch", "rule": "latency", "limit": 100}))]
 pub struct NewThreshold {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
     scope: String,
-    /// A selector as kubectl takes it, without sets.
+    /// A label selector in kubectl syntax. Set-based requirements are not supported.
     labels: Option<String>,
     rule: String,
     /// 0 to 65,535, in the rule's unit.
     limit: Option<u32>,
-    /// 1 to 64,800.
+    /// How long the condition must hold, 1 to 64,800.
     seconds: Option<u32>,
     off: Option<bool>,
 }

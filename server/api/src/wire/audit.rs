@@ -2,7 +2,7 @@ use menagerie_model::audit::Chain;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Who did what to what, when, from where, with what result.
+/// An audit log entry: the actor, action, target, time, origin and result.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 4711, "at": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:04:01Z", "actor": "mei", "token": null,
@@ -10,14 +10,14 @@ use utoipa::ToSchema;
     "origin": "10.0.3.7", "requestId": "0199c0de0000700080000000000000a1", "operation": "0199c0de-0000-7000-8000-000000000001",
     "before": null, "after": "{\"action\":\"restart\"}", "hash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}))]
 pub struct AuditEvent {
-    /// Its number in the chain.
+    /// The position in the hash chain.
     pub number: i64,
     #[schema(format = DateTime)]
     pub at: String,
     #[schema(format = DateTime)]
     pub ended_at: Option<String>,
     pub actor: String,
-    /// The API token that was used, as its name and hint.
+    /// The name and hint of the API token that was used.
     pub token: Option<String>,
     #[schema(example = "restart")]
     pub action: &'static str,
@@ -26,27 +26,29 @@ pub struct AuditEvent {
     /// `started`, `done`, `refused` or `failed`.
     pub result: &'static str,
     pub reason: Option<String>,
-    /// The kind of the refusal or failure.
+    /// The error kind, if the action was refused or failed.
     pub refusal: Option<String>,
     pub origin: String,
     pub request_id: String,
     pub operation: Option<String>,
-    /// State before, as JSON in text: its bytes are what was hashed.
+    /// The previous state as a JSON string, exactly as it was hashed.
     pub before: Option<String>,
-    /// State wanted or reached, as JSON in text.
+    /// The requested or resulting state as a JSON string.
     pub after: Option<String>,
-    /// SHA-256, chained to the row before.
+    /// The SHA-256 hash, chained to the previous record.
     pub hash: String,
 }
 
-/// Whether the audit is whole. Rows that were cut off at its end are not noticed: compare the number and the hash with a copy kept elsewhere.
+/// The result of verifying the audit log.
+///
+/// Records removed from the end are not detected: compare `records` and `lastHash` with a copy stored elsewhere.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"whole": true, "records": 4711, "lastHash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", "brokenAt": null}))]
 pub struct AuditChain {
-    /// Null where there are more records than can be read in 50 s; `menagerie audit verify` has no limit.
+    /// Whether the chain is intact; null if it is too long to read in 50 s. `menagerie audit verify` has no time limit.
     pub whole: Option<bool>,
-    /// Records, each with a number of its own: an action has one, its outcome another.
+    /// The number of records. An action and its outcome are separate records.
     pub records: Option<i64>,
     pub last_hash: Option<String>,
     /// The first record that is missing or altered.

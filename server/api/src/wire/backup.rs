@@ -8,17 +8,17 @@ use utoipa::ToSchema;
 #[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "complete": true, "znodes": 12345, "bytes": 418000, "denied": 0,
     "hiddenDigests": 0, "precedesDrop": false, "error": null}))]
 pub struct Backup {
-    /// When it was begun; by this it is downloaded.
+    /// The start time, which identifies the backup for download.
     #[schema(format = DateTime)]
     pub at: String,
     /// `running`, `done` or `failed`.
     pub state: &'static str,
-    /// Whether it is done, without denied branches or hidden digests.
+    /// Whether the backup finished without denied branches or hidden digests.
     pub complete: bool,
     pub znodes: u64,
-    /// The size of its file.
+    /// The file size.
     pub bytes: u64,
-    /// Znodes whose ACL kept them back, each with everything below it.
+    /// The number of subtrees skipped because an ACL denied access.
     pub denied: u64,
     /// Znodes whose ACL has hidden digests. Restoring them needs `substituteAcl`.
     pub hidden_digests: u64,
@@ -46,17 +46,17 @@ impl From<backup::Backup> for Backup {
     }
 }
 
-/// Which backup is restored, and where.
+/// A request to restore a backup.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"at": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "reason": "monthly rehearsal"}))]
 pub struct NewRestore {
-    /// As in `listBackups`; without it the newest one.
+    /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
     #[serde(default)]
     at: String,
     /// An empty ensemble, as `cluster/namespace/name`.
     into: String,
-    /// Entries like `sasl:kafka:cdrwa`, which replace those whose digests the backup lacks.
+    /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
     #[serde(default)]
     substitute_acl: Vec<String>,
     reason: String,
@@ -75,7 +75,7 @@ impl From<NewRestore> for RestoreForm {
     "state": "done", "written": 12344, "same": 12345, "different": 0, "identical": true, "denied": 0, "substituted": 0, "hasCounters": true,
     "countersBehindCount": 0, "countersBehind": [], "hasLedgers": false, "error": null}))]
 pub struct Restore {
-    /// Its number in the audit.
+    /// The restore's number in the audit log.
     pub number: i64,
     #[schema(format = DateTime)]
     pub backup_at: String,
@@ -88,13 +88,13 @@ pub struct Restore {
     pub state: &'static str,
     /// Znodes that were created.
     pub written: u64,
-    /// Znodes that were read back with the data of the backup.
+    /// Znodes whose data matched the backup when read back.
     pub same: u64,
-    /// Znodes that were missing then, or held other data.
+    /// Znodes that were missing or had different data when read back.
     pub different: u64,
-    /// Whether the ensemble is known to hold all that the original held. Switch clients to it only then.
+    /// Whether the target is known to hold everything that the original held. Switch clients to it only if this is true.
     pub identical: bool,
-    /// Branches that the backup lacks.
+    /// Branches missing from the backup.
     pub denied: u64,
     /// Znodes that got the substitute ACL.
     pub substituted: u64,
@@ -102,7 +102,7 @@ pub struct Restore {
     pub has_counters: bool,
     /// Parents whose sequence counters could not be advanced.
     pub counters_behind_count: u64,
-    /// The first 20 of them.
+    /// The first 20 parents whose sequence counters could not be advanced.
     pub counters_behind: Vec<String>,
     /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer ledgers.
     pub has_ledgers: bool,

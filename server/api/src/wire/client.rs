@@ -2,7 +2,7 @@ use menagerie_model::ensemble::client::ClientSession;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A session of a client.
+/// A ZooKeeper client session.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"session": "0x300004f1a2b0007", "member": "zk-orders-2", "address": "10.20.4.18:51522", "timeoutMs": 18000, "since": "2026-12-21T14:02:17Z",
@@ -12,26 +12,26 @@ pub struct Client {
     pub session: String,
     /// The pod of the member that it is connected to.
     pub member: String,
-    /// Where the connection comes from.
+    /// The client's address.
     pub address: String,
-    /// How long the session outlives its client.
+    /// The session timeout.
     pub timeout_ms: u32,
     #[schema(format = DateTime)]
     pub since: Option<String>,
-    /// Requests since then.
+    /// The number of requests since the client connected.
     pub requests: u64,
-    /// Requests that wait.
+    /// The number of queued requests.
     pub outstanding: u64,
-    /// Average time of an answer.
+    /// The average response time.
     pub latency_ms: f64,
-    /// Watches on data; null without an AdminServer, or where the member has more than 20,000.
+    /// The number of data watches; null without an AdminServer, or if the member has more than 20,000.
     pub watches: Option<u64>,
-    /// Namespace and name of the pod with that address; null where Kubernetes knows none.
+    /// The pod with the client's address, as `namespace/name`; null if Kubernetes knows none.
     pub pod: Option<String>,
-    /// What makes that pod anew.
+    /// The workload that owns the client's pod.
     pub workload: Option<String>,
     pub node: Option<String>,
-    /// Its ephemeral znodes.
+    /// The session's ephemeral znodes.
     pub znodes: Vec<String>,
 }
 

@@ -13,14 +13,15 @@ use utoipa::ToSchema;
 #[schema(example = json!({"name": "alpha", "ready": true, "silentSince": null, "noAccess": null, "ensembles": 3}))]
 pub struct Cluster {
     pub name: String,
-    /// Whether all of it was read once.
+    /// Whether the initial sync has completed.
     pub ready: bool,
-    /// Since when its API server does not answer; null where it does.
+    /// When the API server became unreachable; null if it is reachable.
     #[schema(format = DateTime)]
     pub silent_since: Option<String>,
-    /// What keeps the panel out: `credentials_refused`, `file_unreadable`, `access_unusable` or `sign_in_program`; null where nothing is known to.
+    /// Why Menagerie has no access: `credentials_refused`, `file_unreadable`, `access_unusable` or `sign_in_program`; null if no cause is
+    /// known.
     pub no_access: Option<&'static str>,
-    /// Ensembles in it that may be seen.
+    /// The number of ensembles visible to the caller.
     pub ensembles: u32,
 }
 
@@ -32,33 +33,33 @@ impl From<ClusterState> for Cluster {
     }
 }
 
-/// What a new ensemble can be made of.
+/// The options for a new ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"versions": ["3.9.4", "3.8.4"], "clusters": [{"name": "alpha", "namespaces": ["orders"], "storageClasses": ["standard"],
     "drivers": ["stateful_set", "pravega"], "openSaolaLacks": "platform"}]}))]
 pub struct Offer {
-    /// ZooKeeper's versions, newest first.
+    /// ZooKeeper versions, newest first.
     pub versions: Vec<String>,
-    /// Clusters that answer.
+    /// The reachable clusters.
     pub clusters: Vec<OfferedCluster>,
 }
 
-/// Of one cluster.
+/// The options for a new ensemble in one cluster.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"name": "alpha", "namespaces": ["orders"], "storageClasses": ["standard"], "drivers": ["stateful_set", "pravega"],
     "openSaolaLacks": "platform"}))]
 pub struct OfferedCluster {
     pub name: String,
-    /// Namespaces that are there; another one is made with its first ensemble.
+    /// The existing namespaces. Any other namespace is created with its first ensemble.
     pub namespaces: Vec<String>,
     /// StorageClasses, the default one first.
     pub storage_classes: Vec<String>,
-    /// Who can run a new ensemble there.
+    /// The drivers available for a new ensemble.
     pub drivers: Vec<&'static str>,
-    /// What lacks first until OpenSaola can, too: `platform` (OpenSaola itself), `package` (an enabled one of ZooKeeper), `operator` (a ready
-    /// `MiddlewareOperator` of it); null where nothing does.
+    /// The first missing prerequisite of the OpenSaola driver: `platform` (OpenSaola itself), `package` (an enabled ZooKeeper package) or
+    /// `operator` (a ready `MiddlewareOperator` from that package); null if none is missing.
     pub open_saola_lacks: Option<&'static str>,
 }
 

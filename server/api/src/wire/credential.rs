@@ -3,7 +3,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// As whom ensembles know Menagerie, while it reads and writes znodes for people.
+/// A credential that Menagerie uses to read and write znodes on behalf of users.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000006", "kind": "digest", "name": "app", "scope": "alpha/orders", "usedFor": "znode_write", "unconfirmed": ["alpha/orders/zk-new"]}))]
@@ -11,11 +11,11 @@ pub struct Credential {
     pub id: String,
     /// `digest`, `sasl`, `tls`, or `super`: the ensemble's own super-user.
     pub kind: &'static str,
-    /// The name in the ensemble.
+    /// The user name in ZooKeeper.
     pub name: String,
-    /// For which ensembles: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
+    /// The ensembles it applies to: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,
-    /// For people who may do that there: `znode_read`, `znode_write` or `admin`.
+    /// The verb that a user needs on the ensemble to use the credential: `znode_read`, `znode_write` or `admin`.
     pub used_for: &'static str,
     /// Ensembles in its scope that appeared after it was added. It isn't used for them until `confirmCredential`.
     pub unconfirmed: Vec<String>,
@@ -29,22 +29,22 @@ impl From<access::CredentialRow> for Credential {
     }
 }
 
-/// A credential to be added.
+/// A request to add a credential.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"kind": "digest", "name": "app", "password": "correct horse", "scope": "alpha/orders", "usedFor": "znode_write"}))]
 pub struct NewCredential {
     #[schema(example = "digest")]
     pub kind: String,
-    /// Not for `super`.
+    /// The user name in ZooKeeper. Not used for `super`.
     #[serde(default)]
     #[schema(example = "app", max_length = 100)]
     pub name: String,
-    /// For `digest` and `sasl`. Kept encrypted, and never told again.
+    /// For `digest` and `sasl`. Stored encrypted and never returned.
     #[serde(default)]
     #[schema(value_type = String)]
     pub password: SecretString,
-    /// For `tls`, in PEM: the CA's certificate and, where clients must have one, a client's certificate with its key. Kept encrypted, and never told again.
+    /// For `tls`, in PEM: the CA certificate and, if required, a client certificate with its key. Stored encrypted and never returned.
     #[serde(default)]
     #[schema(value_type = String)]
     pub certificates: SecretString,

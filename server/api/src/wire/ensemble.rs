@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use self::spare_volume::SpareVolume;
 
-/// An ensemble in a list.
+/// A summary of an ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "serves", "since": "2026-11-25T14:02:17Z", "underway": null,
@@ -22,29 +22,30 @@ pub struct EnsembleRow {
     /// `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.
     #[schema(example = "serves")]
     pub health: &'static str,
-    /// Since when, as far as this panel has seen.
+    /// When the health last changed, as observed by this replica.
     #[schema(format = DateTime)]
     pub since: String,
-    /// What is done to it on purpose, where that explains its health: `creating`, `starting`, `stopping`, `deleting`, `restarting`, `upgrading`, `scaling`,
-    /// `repairing` or `changing`. Null where it does not, or where it has gone wrong.
+    /// The maintenance that explains the current health: `creating`, `starting`, `stopping`, `deleting`, `restarting`, `upgrading`,
+    /// `scaling`, `repairing` or `changing`. Null if none explains it, or if the maintenance has failed.
     pub underway: Option<&'static str>,
-    /// Members that vote.
+    /// The number of voting members.
     #[schema(example = 3)]
     pub voters: u16,
-    /// Voters without which there is no quorum.
+    /// The number of voters needed for a quorum.
     #[schema(example = 2)]
     pub needed: u16,
-    /// How many more may be lost; null without a quorum or where nobody knows.
+    /// How many more voters can fail; null if unknown or without a quorum.
     pub survives: Option<u16>,
-    /// How it is run: `open_saola`, `pravega`, `stackable`, `stateful_set`, or `foreign` for an owner that is left alone.
+    /// How the ensemble is managed: `open_saola`, `pravega`, `stackable`, `stateful_set`, or `foreign` for an owner that Menagerie does not
+    /// control.
     #[schema(example = "stateful_set")]
     pub driver: &'static str,
-    /// ZooKeeper's version.
+    /// The ZooKeeper version.
     #[schema(example = "3.9.4")]
     pub version: Option<String>,
     pub znodes: Option<u64>,
     pub clients: Option<u32>,
-    /// The operation that holds it.
+    /// The ID of the operation in progress.
     pub operation: Option<String>,
 }
 
@@ -70,7 +71,7 @@ impl From<FleetRow> for EnsembleRow {
     }
 }
 
-/// One ensemble.
+/// The details of an ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "degraded", "since": "2026-11-25T14:02:17Z", "underway": null, "voters": 3,
@@ -86,13 +87,13 @@ pub struct Ensemble {
     pub health: &'static str,
     #[schema(format = DateTime)]
     pub since: String,
-    /// What is done to it on purpose, where that explains its health; as in the list.
+    /// The maintenance that explains the current health, as in `listEnsembles`.
     pub underway: Option<&'static str>,
-    /// Members that vote.
+    /// The number of voting members.
     pub voters: u16,
-    /// Voters that serve.
+    /// The number of serving voters.
     pub serving: u16,
-    /// Voters without which there is no quorum.
+    /// The number of voters needed for a quorum.
     pub needed: u16,
     pub survives: Option<u16>,
     /// The leader's pod.
@@ -103,18 +104,18 @@ pub struct Ensemble {
     /// `host:port` for clients inside the cluster.
     pub client_endpoint: Option<String>,
     pub znodes: Option<u64>,
-    /// Bytes of data.
+    /// The data size in bytes.
     pub data_size: Option<u64>,
     pub clients: Option<u32>,
-    /// The objects that own its pods, from the one that a person declares down to the StatefulSets.
+    /// The pods' ownership chain, from the object that the user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
-    /// Volumes that no wanted member has: what a smaller size left behind, or an earlier ensemble of the name.
+    /// Volumes that no desired member uses, left by a scale-down or by an earlier ensemble of the same name.
     pub spare_volumes: Vec<SpareVolume>,
-    /// What is not as it should be, worst first.
+    /// The detected problems, most severe first.
     pub findings: Vec<Finding>,
-    /// What can be done to it, with the reason where it cannot.
+    /// The actions on the ensemble, with the reason for each blocked one.
     pub actions: Vec<Ability>,
-    /// Its newest operations.
+    /// The most recent operations.
     pub operations: Vec<super::OperationRow>,
 }
 
@@ -151,7 +152,7 @@ impl From<EnsemblePage> for Ensemble {
     }
 }
 
-/// An object that owns the ensemble's pods, as it describes itself: evidence, never the verdict.
+/// An object in the pods' ownership chain. Its self-reported status is informational and does not determine the ensemble's health.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"kind": "ZookeeperCluster", "apiVersion": "zookeeper.pravega.io/v1beta1", "name": "zk-orders", "says": "3 of 3 ready",
@@ -163,12 +164,12 @@ pub struct Layer {
     pub api_version: String,
     #[schema(example = "zk-orders")]
     pub name: String,
-    /// What it says of itself, in its own words.
+    /// The status that the object reports.
     #[schema(example = "3 of 3 ready")]
     pub says: Option<String>,
-    /// Members that it declares.
+    /// The declared number of members.
     pub replicas: Option<u16>,
-    /// Whether its controller has not yet acted on its newest change.
+    /// Whether the controller has yet to reconcile the latest change.
     pub behind: bool,
 }
 
@@ -179,15 +180,15 @@ impl From<menagerie_model::ensemble::driver::Layer> for Layer {
     }
 }
 
-/// One thing that is not as it should be.
+/// A problem detected in an ensemble.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"fact": "Member 3 is 1,204 transactions behind the leader.", "advice": "Look at its disk and network.", "severity": "degraded"}))]
 pub struct Finding {
-    /// What is so, with its evidence.
+    /// The problem and its evidence.
     pub fact: String,
-    /// What to do; empty where nothing needs doing.
+    /// The recommended action; empty if none is needed.
     pub advice: &'static str,
-    /// How bad it is, as a health.
+    /// The severity, as a `health` value.
     pub severity: &'static str,
 }
 
@@ -198,14 +199,14 @@ impl Finding {
     }
 }
 
-/// An action, and what is in its way.
+/// An action and whether it is blocked.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"action": "scale", "blockedBy": null}))]
 pub struct Ability {
-    /// `scale` or `restart`.
+    /// The action, such as `scale` or `restart`.
     pub action: &'static str,
-    /// The first thing in its way; null where it may be planned.
+    /// The first reason why the action is blocked; null if it can be planned.
     pub blocked_by: Option<String>,
 }
 
@@ -220,17 +221,17 @@ impl From<menagerie_model::ensemble::page::Ability> for Ability {
 #[schema(example = json!({"warning": true, "reason": "FailedScheduling", "message": "0/3 nodes are available.", "object": "Pod/zk-orders-0",
     "count": 4, "at": "2026-11-25T14:02:17Z"}))]
 pub struct KubeEvent {
-    /// Whether it is a Warning.
+    /// Whether the event's type is `Warning`.
     pub warning: bool,
-    /// Kubernetes' word.
+    /// The reason reported by Kubernetes.
     #[schema(example = "FailedScheduling")]
     pub reason: String,
     pub message: String,
-    /// Kind and name.
+    /// The object's kind and name.
     #[schema(example = "Pod/zk-orders-0")]
     pub object: String,
     pub count: u32,
-    /// The last time.
+    /// The time of the last occurrence.
     #[schema(format = DateTime)]
     pub at: String,
 }

@@ -8,31 +8,31 @@ use utoipa::ToSchema;
 #[schema(example = json!({"kind": "single_member", "advice": "scale to an odd number of voters, 3 or more.", "severity": "serves", "ensembles": 1,
     "found": [{"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}]}))]
 pub struct FindingKind {
-    /// A word that stays the same.
+    /// A stable identifier.
     #[schema(example = "single_member")]
     pub kind: &'static str,
-    /// What to do.
+    /// The recommended action.
     pub advice: &'static str,
-    /// How bad it is, as a health.
+    /// The severity, as a `health` value.
     pub severity: &'static str,
-    /// Ensembles that have it.
+    /// The number of affected ensembles.
     pub ensembles: u32,
-    /// At most 100 of them.
+    /// Up to 100 of the affected ensembles.
     pub found: Vec<FoundIn>,
 }
 
-/// An ensemble that has it.
+/// An ensemble affected by a finding.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}))]
 pub struct FoundIn {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// What is so, with its evidence.
+    /// The problem and its evidence.
     pub fact: String,
 }
 
 impl FindingKind {
-    /// A group; none where nothing was found.
+    /// Returns `None` if the group is empty.
     pub fn of(group: FindingGroup, now: Timestamp) -> Option<Self> {
         let w = &ENGLISH.finding;
         let first = &group.found.first()?.finding;

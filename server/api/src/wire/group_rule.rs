@@ -2,19 +2,19 @@ use menagerie_model::access;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Members of a group of the company's sign-in get a role on a part of the fleet.
+/// A rule that grants the members of an OIDC group a role within a scope.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "group": "zk-operators", "role": "operator", "scope": "alpha/orders", "inForce": true}))]
 pub struct GroupRule {
     pub id: String,
-    /// As the provider writes it; `*` is everybody who signs in that way.
+    /// The group's name at the identity provider. `*` matches all OIDC users.
     pub group: String,
     /// `viewer`, `operator`, `admin` or `auditor`.
     pub role: &'static str,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,
-    /// Whether it counts; else it is on trial.
+    /// Whether the rule is enforced. If not, its effect is only previewed.
     pub in_force: bool,
 }
 
@@ -25,7 +25,7 @@ impl From<access::GroupRule> for GroupRule {
     }
 }
 
-/// A rule to be added.
+/// A request to add a group rule.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"group": "zk-operators", "role": "operator", "scope": "alpha/orders"}))]
@@ -38,7 +38,7 @@ pub struct NewGroupRule {
     pub scope: String,
 }
 
-/// What was added.
+/// The ID of a new resource.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005"}))]
 pub struct Created {

@@ -13,23 +13,23 @@ pub struct Logs {
     pub items: Vec<LogEntry>,
     /// Send it as `before` for older entries; null at the end.
     pub older: Option<String>,
-    /// Why a log is missing, by pod.
+    /// The reason for each log that could not be read, by pod.
     pub unread: BTreeMap<String, String>,
 }
 
-/// A line, with its stack trace.
+/// A log line, with any stack trace.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"at": "2026-12-25T03:04:11Z", "pod": "zk-orders-1", "previous": false, "level": "info", "text": "LEADING", "explanation": null}))]
 pub struct LogEntry {
     #[schema(format = DateTime)]
     pub at: String,
     pub pod: String,
-    /// Whether the container before the last restart wrote it.
+    /// Whether the entry is from before the container's last restart.
     pub previous: bool,
     /// `debug`, `info`, `warn` or `error`.
     pub level: String,
     pub text: String,
-    /// What a known line means, and what to do.
+    /// The meaning of a recognised line, and the recommended action.
     pub explanation: Option<String>,
 }
 

@@ -2,7 +2,7 @@ use menagerie_model::kubernetes::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// An object of an ensemble, without passwords, values of environment variables and managed fields.
+/// One of an ensemble's Kubernetes objects, without passwords, environment variable values or managed fields.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"kind": "ZookeeperCluster", "apiVersion": "zookeeper.pravega.io/v1beta1", "name": "zk-orders", "resourceVersion": "4711",

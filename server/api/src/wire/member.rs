@@ -2,7 +2,7 @@ use menagerie_model::ensemble::member::PeerType;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// One server of an ensemble. What it told carries when it told it.
+/// A ZooKeeper server in an ensemble. The values it reported are as of `askedAt`.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"myid": 1, "pod": "zk-orders-0", "votes": true, "state": "follower", "behind": 0, "zxid": "0x100000042",
@@ -18,27 +18,27 @@ pub struct Member {
     /// `leader`, `follower`, `observer`, `standalone`, `read_only`, `not_serving`, `starting`, `down`, `unknown` or `stopped`.
     #[schema(example = "follower")]
     pub state: String,
-    /// Transactions behind the leader; null across epochs, where the difference says nothing.
+    /// The number of transactions behind the leader; null if the epochs differ, because the difference is then meaningless.
     pub behind: Option<u32>,
     #[schema(example = "0x100000042")]
     pub zxid: Option<String>,
-    /// Milliseconds.
+    /// The average request latency in milliseconds.
     pub latency_avg_ms: Option<f64>,
     pub connections: Option<u32>,
     pub outstanding: Option<u64>,
     pub version: Option<String>,
-    /// When it was last heard.
+    /// When the member last responded to a poll.
     #[schema(format = DateTime)]
     pub asked_at: Option<String>,
-    /// How it was asked: `srvr`, `mntr` or `admin_server`.
+    /// How the member was polled: `srvr`, `mntr` or `admin_server`.
     pub asked_by: Option<String>,
     pub node: Option<String>,
-    /// Kubernetes' Ready, which does not count as serving.
+    /// The pod's Ready condition. It does not imply that the member is serving.
     pub ready: Option<bool>,
     pub restarts: Option<u32>,
-    /// The claim of its data volume.
+    /// The PersistentVolumeClaim of the data volume.
     pub volume: Option<String>,
-    /// Whether the next pod finds its data and its log; null where nobody tells.
+    /// Whether the data and transaction log survive a pod replacement; null if unknown.
     pub data_outlives_pod: Option<bool>,
 }
 
@@ -68,7 +68,7 @@ impl From<menagerie_model::Member> for Member {
     }
 }
 
-/// The word of a model's enum, as it is serialized everywhere.
+/// Returns the serde name of a unit variant, or an empty string if the value doesn't serialise to a string.
 pub fn word(value: &impl Serialize) -> String {
     serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
 }

@@ -2,7 +2,7 @@ use menagerie_model::fleet::objects::{HiddenRow, KeptRow, ObjectPlan};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Something of ZooKeeper that belongs to no ensemble which is listed.
+/// A ZooKeeper object that belongs to no listed ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-old", "kind": "volumes",
@@ -11,11 +11,14 @@ pub struct OtherObject {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    /// `volumes`: those that a deleted ensemble of this name left; `hidden`: a StatefulSet that is labelled as no ensemble; `unanswered`: one that may run
-    /// ZooKeeper and did not answer as a server.
+    /// The kind of object.
+    ///
+    /// - `volumes`: volumes left by a deleted ensemble of this name.
+    /// - `hidden`: a StatefulSet labelled as not being an ensemble.
+    /// - `unanswered`: a StatefulSet that might run ZooKeeper, but did not respond as a ZooKeeper server.
     pub kind: &'static str,
     pub volumes: Vec<String>,
-    /// With how many members a new ensemble takes the volumes over (`takeOver`); null where none can.
+    /// The number of members that a new ensemble needs to reuse the volumes (`takeOver`); null if they cannot be reused.
     pub members: Option<u16>,
 }
 
@@ -35,14 +38,14 @@ impl From<HiddenRow> for OtherObject {
     }
 }
 
-/// What was changed, or would be.
+/// A planned or completed change to an object.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"deed": "remove", "state": "done", "objects": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"]}))]
 pub struct ObjectChange {
     /// `remove`, `show` or `hide`.
     pub deed: &'static str,
-    /// `planned`: nothing was written; `done`.
+    /// `planned` (nothing was written) or `done`.
     pub state: &'static str,
     /// The volumes or StatefulSets.
     pub objects: Vec<String>,

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use super::{member::word, plan::Plan};
 
-/// An operation in a list.
+/// A summary of an operation.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
@@ -20,7 +20,7 @@ pub struct OperationRow {
     pub action: &'static str,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
     pub state: &'static str,
-    /// Steps that need nothing more.
+    /// The number of finished steps.
     pub steps_done: u16,
     pub steps: u16,
     pub asked_by: String,
@@ -48,7 +48,7 @@ impl From<menagerie_model::operation::OperationRow> for OperationRow {
     }
 }
 
-/// One operation: what it waits for, or where it stopped, and every step with its evidence.
+/// The details of an operation: what it is waiting for or where it stopped, and every step with its evidence.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
@@ -63,25 +63,25 @@ impl From<menagerie_model::operation::OperationRow> for OperationRow {
 pub struct Operation {
     #[serde(flatten)]
     pub row: OperationRow,
-    /// One sentence for a person.
+    /// A one-sentence summary.
     pub headline: String,
     pub reason: String,
     pub request_id: String,
     pub plan: Plan,
     pub progress: Vec<Step>,
-    /// `pause`, `continue` or `abort`, where that was asked and is not done yet.
+    /// The pending control request, if any: `pause`, `continue` or `abort`.
     pub wish: Option<&'static str>,
-    /// Why it failed or stands still: `kubernetes_refused`, `conflict`, `reconfig_refused`, `timed_out`, `guard_failed`,
-    /// `ensemble_gone`, `deletion_hangs`, `image_not_pulled`, `pod_not_placed`,
-    /// `pod_not_as_written`, `data_lost`, `owner_idle` or `trigger_unheard`.
+    /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`, `timed_out`, `guard_failed`,
+    /// `ensemble_gone`, `deletion_hangs`, `image_not_pulled`, `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or
+    /// `trigger_unheard`.
     pub trouble: Option<&'static str>,
-    /// The same in a sentence for a person.
+    /// A human-readable explanation of `trouble`.
     pub why: Option<String>,
     #[schema(format = DateTime)]
     pub started_at: Option<String>,
     /// The longest time without a leader while it ran, in milliseconds.
     pub longest_leaderless_ms: Option<u64>,
-    /// Changes of leader while it ran.
+    /// The number of leader changes during the operation.
     pub elections: u16,
 }
 
@@ -123,7 +123,7 @@ const fn trouble(trouble: &Trouble) -> &'static str {
     }
 }
 
-/// A step, and what happened.
+/// A step and its progress.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
@@ -151,15 +151,15 @@ impl From<StepRecord> for Step {
     }
 }
 
-/// A condition that a step waits for, and what was last seen of it.
+/// A condition that a step waits for, with its latest observation.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}))]
 pub struct Evidence {
-    /// Its word.
+    /// The condition's identifier.
     #[schema(example = "synced_with_leader")]
     pub condition: String,
     pub met: bool,
-    /// Object versions, answers, roles.
+    /// The observed object versions, responses or roles.
     pub evidence: String,
     #[schema(format = DateTime)]
     pub at: String,

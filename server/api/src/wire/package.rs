@@ -13,7 +13,7 @@ use serde::Serialize;
 pub use update::PackageUpdate;
 use utoipa::ToSchema;
 
-/// A package of ZooKeeper that OpenSaola has in a cluster.
+/// An OpenSaola ZooKeeper package in a cluster.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.0", "version": "1.3.1-1.0.0", "state": "enabled", "threatens": null, "errors": [],
@@ -21,21 +21,27 @@ use utoipa::ToSchema;
     "deeds": ["disable", "remove"]}))]
 pub struct Package {
     pub cluster: String,
-    /// Its name, which is also its Secret's.
+    /// The name of the package and of its Secret.
     pub name: String,
     pub version: String,
-    /// `enabled`: new ensembles are made of it; `disabled`: only those that name it use it; `installing`: OpenSaola has not answered yet; `failed`: it
-    /// could not be installed; `gone`: it is not there, and something still names it.
+    /// The package's state.
+    ///
+    /// - `enabled`: new ensembles are created from it.
+    /// - `disabled`: only ensembles that already reference it use it.
+    /// - `installing`: OpenSaola has not responded yet.
+    /// - `failed`: it could not be installed.
+    /// - `gone`: it no longer exists, but is still referenced.
     pub state: &'static str,
-    /// The package that is enabled now and that OpenSaola takes away at its next start, because it tries to install this one again then: heal this one.
+    /// The enabled package that OpenSaola will uninstall at its next start, when it retries installing this one. Heal this package to
+    /// prevent that.
     pub threatens: Option<String>,
-    /// What OpenSaola complains of, in its own words.
+    /// The errors reported by OpenSaola, verbatim.
     pub errors: Vec<String>,
-    /// Ensembles of the cluster that name it, as far as they may be seen.
+    /// The cluster's ensembles that reference the package and are visible to the caller.
     pub users: Vec<PackageUser>,
-    /// MiddlewareOperators that name it.
+    /// The MiddlewareOperators that reference the package.
     pub operators: Vec<PackageUser>,
-    /// What can be asked for now, with the rights of whoever asks.
+    /// The actions currently available to the caller.
     pub deeds: Vec<&'static str>,
 }
 

@@ -1,21 +1,21 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A piece of a list.
+/// A page of a list.
 #[derive(Serialize, ToSchema)]
 pub struct Page<T> {
-    /// What this piece holds, in the list's order.
+    /// The items on this page, in list order.
     pub items: Vec<T>,
-    /// Send it as `cursor` for the next piece; null at the end.
+    /// Send it as `cursor` for the next page; null on the last page.
     pub next: Option<String>,
-    /// How many there are in all, where that is counted.
+    /// The total number of items, if the list is counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub total: Option<u64>,
 }
 
 impl<T> Page<T> {
-    /// One more than `limit` was asked for: whether there is one more is whether there is a next piece.
+    /// Builds a page from up to `limit + 1` rows. The extra row only signals that there is a next page.
     pub fn of<R>(mut rows: Vec<R>, limit: usize, next: impl FnOnce(&R) -> String) -> Self
     where
         T: From<R>,
@@ -26,7 +26,6 @@ impl<T> Page<T> {
         Self { items: rows.into_iter().map(T::from).collect(), next, total: None }
     }
 
-    /// With the number of all.
     pub fn total(self, total: u64) -> Self {
         Self { total: Some(total), ..self }
     }

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use super::Binding;
 
-/// Somebody, or a program.
+/// A user or a service account.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "kind": "person", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
@@ -34,7 +34,7 @@ impl From<AccountRow> for Account {
     }
 }
 
-/// An account to be added.
+/// A request to add an account.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"name": "mei", "kind": "person", "role": "operator", "scope": "alpha/orders"}))]
@@ -44,31 +44,31 @@ pub struct NewAccount {
     /// `person` or `service`.
     #[schema(example = "person")]
     pub kind: String,
-    /// The first role; none where it is absent.
+    /// The initial role. If omitted, the account has none.
     #[serde(default)]
     #[schema(nullable = false)]
     pub role: String,
-    /// On what.
+    /// The scope of the initial role.
     #[serde(default)]
     #[schema(nullable = false)]
     pub scope: String,
 }
 
-/// Somebody's web session.
+/// A user's web session.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "5f1c7a0e", "startedAt": "2026-11-25T14:02:17Z", "expiresAt": "2026-11-25T15:02:17Z", "origin": "10.0.3.7", "own": true}))]
 pub struct Session {
-    /// Enough to end it, not to use it.
+    /// An identifier for ending the session. It cannot be used to authenticate.
     pub key: String,
     #[schema(format = DateTime)]
     pub started_at: String,
-    /// When it ends without use.
+    /// When the session expires if it stays idle.
     #[schema(format = DateTime)]
     pub expires_at: String,
-    /// The address that it was begun from.
+    /// The IP address that the user signed in from.
     pub origin: String,
-    /// Whether it is the one that asks.
+    /// Whether this is the caller's current session.
     pub own: bool,
 }
 
@@ -79,7 +79,7 @@ impl From<SessionRow> for Session {
     }
 }
 
-/// The own password, and the one that takes its place.
+/// A request to change the caller's password.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"old": "correct horse", "new": "correct horse battery staple"}))]
@@ -91,7 +91,7 @@ pub struct NewPassword {
     pub new: SecretString,
 }
 
-/// A role to be bound.
+/// A request to bind a role.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"role": "operator", "scope": "alpha/orders"}))]

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use super::member::word;
 
-/// What a change would do, before it does anything.
+/// A preview of a change.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart", "verdict": "allowed",
@@ -26,24 +26,24 @@ pub struct Plan {
     pub guards: Vec<GuardSaid>,
     pub steps: Vec<Planned>,
     pub writes: Vec<Written>,
-    /// Send it back as `plan` to do just this.
+    /// Send it back as `plan` to apply only this exact plan.
     pub fingerprint: String,
     #[schema(format = DateTime)]
     pub planned_at: String,
-    /// How the same deed went the last time it succeeded on this ensemble.
+    /// The last successful run of the same action on this ensemble.
     pub last_time: Option<LastTime>,
 }
 
-/// How a deed went the last time.
+/// The timings of an action's last successful run.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"endedAt": "2026-07-01T09:12:44Z", "tookS": 48, "longestLeaderlessMs": 1240}))]
 pub struct LastTime {
     #[schema(format = DateTime)]
     pub ended_at: String,
-    /// Seconds from its start to its end.
+    /// The duration in seconds.
     pub took_s: u32,
-    /// The longest time without a leader, where it was measured: no client is served meanwhile.
+    /// The longest time without a leader, if measured. No clients are served during that time.
     pub longest_leaderless_ms: Option<u64>,
 }
 
@@ -71,14 +71,14 @@ impl From<menagerie_model::plan::Plan> for Plan {
     }
 }
 
-/// What was looked at, and what was found.
+/// The result of a safety check.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}))]
 pub struct GuardSaid {
     /// `blocks`, `warns` or `passes`.
     pub outcome: String,
     pub fact: String,
-    /// Why it matters; empty where it speaks for itself.
+    /// Why the result matters; empty if it is self-explanatory.
     pub note: String,
 }
 
@@ -88,15 +88,15 @@ impl From<Guard> for GuardSaid {
     }
 }
 
-/// A step, and the quorum while it is done.
+/// A planned step and the quorum while it runs.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}))]
 pub struct Planned {
     pub says: String,
-    /// The voters during it, in words.
+    /// A description of the voters during the step.
     pub quorum: String,
-    /// About so many seconds.
+    /// The estimated duration in seconds.
     pub about_s: u16,
 }
 
@@ -107,15 +107,15 @@ impl From<PlannedStep> for Planned {
     }
 }
 
-/// An object that would be written, as a difference. Secrets are never in it.
+/// The diff of an object that would be written. It never contains secrets.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"object": "StatefulSet orders/zk-orders", "step": 1, "diff": ["-  replicas: 3", "+  replicas: 5"]}))]
 pub struct Written {
-    /// Kind and name.
+    /// The object's kind and name.
     pub object: String,
-    /// In which step, from 0.
+    /// The zero-based index of the step that writes the object.
     pub step: u16,
-    /// Lines that begin with `+`, `-` or a blank.
+    /// Lines that start with `+`, `-` or a space.
     pub diff: Vec<String>,
 }
 

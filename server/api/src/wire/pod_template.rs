@@ -4,25 +4,25 @@ use utoipa::ToSchema;
 
 use super::member::word;
 
-/// The pod template of an ensemble as it stands.
+/// An ensemble's current pod template.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"object": "StatefulSet zk-orders", "items": [{"key": "heapMb", "value": "256", "refused": null}],
     "volumeSize": "10Gi", "storageClass": "standard", "readAt": "2026-11-25T14:02:17Z"}))]
 pub struct PodTemplate {
-    /// Where it stands; `null` where this panel does not change that of such an ensemble, and then there are no items.
+    /// The object that holds the template. If Menagerie cannot change it for this kind of ensemble, this is `null` and `items` is empty.
     #[schema(example = "StatefulSet zk-orders")]
     pub object: Option<String>,
     pub items: Vec<PodField>,
-    /// Of each volume, which cannot be changed; `null` where they differ.
+    /// The size of each volume (read-only); `null` if the sizes differ.
     pub volume_size: Option<String>,
-    /// Of each volume, which cannot be changed.
+    /// The storage class of each volume (read-only).
     pub storage_class: Option<String>,
     #[schema(format = DateTime)]
     pub read_at: String,
 }
 
-/// One field.
+/// A field of the pod template.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "heapMb", "value": "256", "refused": null}))]
@@ -30,9 +30,9 @@ pub struct PodField {
     /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations` or `logLevel`.
     #[schema(example = "heapMb")]
     pub key: &'static str,
-    /// Its value, of what consists of lines one a line; `null` where it is not set.
+    /// The value, with one entry per line for lists; `null` if unset.
     pub value: Option<String>,
-    /// Why it cannot be changed; `null` where it can.
+    /// Why the field cannot be changed; `null` if it can.
     pub refused: Option<String>,
 }
 

@@ -5,43 +5,43 @@ use utoipa::ToSchema;
 
 use crate::document::kinds;
 
-/// Why a request was not answered with what it asked for (RFC 9457).
+/// An error response (RFC 9457).
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"type": "urn:menagerie:busy", "title": "Not started: another operation is running on this ensemble.", "status": 409,
     "detail": "Wait until it has finished.", "kind": "busy", "operation": "0199c0de-0000-7000-8000-000000000001"}))]
 pub struct Problem {
-    /// `urn:menagerie:` and the kind.
+    /// `urn:menagerie:` followed by the kind.
     pub r#type: String,
-    /// What is so, for a person.
+    /// A human-readable summary.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
-    /// What it means and what to do, for a person.
+    /// A human-readable explanation, with the recommended action.
     pub detail: String,
-    /// A word that stays stable.
+    /// A stable identifier.
     #[schema(schema_with = kind_schema)]
     pub kind: &'static str,
-    /// The field or parameter that is wrong.
+    /// The invalid field or parameter.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub field: Option<String>,
-    /// The operation in the way.
+    /// The ID of the conflicting operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub operation: Option<String>,
-    /// The request, as in the log.
+    /// The request ID, as it appears in the server log.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub request_id: Option<String>,
-    /// Only if `clearZnode` found no child to delete: the number of children that stay.
+    /// The number of skipped children. Present only if `clearZnode` found no child to delete.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub skipped: Option<u64>,
 }
 
 impl Problem {
-    /// What is told of a kind.
+    /// Describes an error kind in English.
     pub fn of(kind: &AppError) -> Self {
         let said = (ENGLISH.problem.of)(kind);
         let (field, operation, request_id) = match kind {

@@ -3,19 +3,19 @@ use menagerie_model::{alert, alert::page};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A receiver of alerts. Its address and its secret are never told.
+/// An alert receiver. Its address and secret are never returned.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"name": "on-call", "kind": "webhook", "ensembles": ["alpha"], "labels": "", "severity": "critical", "quiet": null}))]
 pub struct Receiver {
     pub name: String,
     /// `webhook`, `slack`, `alertmanager` or `email`.
     pub kind: String,
-    /// Scopes that it hears of; empty for all.
+    /// The scopes that it receives alerts for; empty for all.
     pub ensembles: Vec<String>,
     pub labels: String,
-    /// The least that it hears of.
+    /// The minimum severity that it receives.
     pub severity: &'static str,
-    /// When warnings wait, for people.
+    /// A description of the quiet hours, during which warnings are deferred.
     pub quiet: Option<String>,
 }
 
@@ -32,20 +32,20 @@ impl From<page::Receiver> for Receiver {
     }
 }
 
-/// A message, however often it was tried.
+/// The delivery of one notification, including all retries.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "receiver": "on-call", "at": "2026-12-25T03:05:14Z", "attempts": 2, "alerts": 1, "failure": "refused with status 503"}))]
 pub struct Delivery {
-    /// A webhook has it as `webhook-id`.
+    /// The ID, which webhooks receive as `webhook-id`.
     pub id: String,
     pub receiver: String,
-    /// The last attempt.
+    /// The time of the last attempt.
     #[schema(format = DateTime)]
     pub at: String,
     pub attempts: u32,
-    /// How many it has; none in a test.
+    /// The number of alerts in the notification; 0 for a test.
     pub alerts: u32,
-    /// Why the last attempt failed; null where it was delivered.
+    /// Why the last attempt failed; null if it succeeded.
     pub failure: Option<String>,
 }
 

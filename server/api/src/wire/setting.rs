@@ -7,13 +7,13 @@ use utoipa::ToSchema;
 
 use super::member::word;
 
-/// The settings of an ensemble as they stand.
+/// An ensemble's current settings.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"object": "ConfigMap zk-orders-start", "items": [{"key": "syncLimit", "value": "10", "default": null, "unit": "ticks",
     "least": 1, "most": 1000, "changeable": true}], "readAt": "2026-11-25T14:02:17Z"}))]
 pub struct Settings {
-    /// Where they stand; `null` where this panel does not change those of such an ensemble, and then there are no items.
+    /// The object that holds the settings. If Menagerie cannot change them for this kind of ensemble, this is `null` and `items` is empty.
     #[schema(example = "ConfigMap zk-orders-start")]
     pub object: Option<String>,
     pub items: Vec<Setting>,
@@ -21,26 +21,26 @@ pub struct Settings {
     pub read_at: String,
 }
 
-/// One setting.
+/// A ZooKeeper setting.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "syncLimit", "value": "10", "default": null, "unit": "ticks", "least": 1, "most": 1000, "changeable": true}))]
 pub struct Setting {
-    /// Its key in `zoo.cfg`.
+    /// The key in `zoo.cfg`.
     #[schema(example = "syncLimit")]
     pub key: &'static str,
-    /// Its value; `null` where it is not set.
+    /// The value; `null` if unset.
     pub value: Option<String>,
-    /// What counts while it is not set; `null` where members do not start without it.
+    /// The value that applies if unset; `null` if members cannot start without the setting.
     pub default: Option<String>,
-    /// What it counts.
+    /// The value's unit.
     #[schema(example = "ticks")]
     pub unit: String,
-    /// The least that is taken; `null` for text.
+    /// The minimum value; `null` for text.
     pub least: Option<u32>,
-    /// The most that is taken; `null` for text.
+    /// The maximum value; `null` for text.
     pub most: Option<u32>,
-    /// Whether it can be changed; members read it when they start. Else whoever runs the ensemble does not pass it on.
+    /// Whether the setting can be changed; members read it at startup. False if the ensemble's owner does not pass it on to them.
     pub changeable: bool,
 }
 

@@ -1,16 +1,16 @@
 use utoipa::ToSchema;
 
-/// An event of a stream, as its lines say it.
+/// A server-sent event.
 #[derive(ToSchema)]
-#[expect(dead_code, reason = "it is described here and written line by line elsewhere")]
+#[expect(dead_code, reason = "only for the OpenAPI document; axum writes the events")]
 #[schema(example = json!({"event": "gone", "id": "1795578454838-12-9f86d081884c7d65", "data": "{\"cluster\":\"alpha\",\"namespace\":\"orders\",\"name\":\"zk-orders\"}"}))]
 pub struct StreamEvent {
-    /// `ensemble`, `gone` or `reset`; of an operation's stream `operation`.
+    /// `ensemble`, `gone` or `reset` in the ensemble stream; `operation` in an operation's stream.
     #[schema(nullable = false)]
     pub event: Option<String>,
-    /// What to send as `Last-Event-ID`; only the last event of a bundle has one.
+    /// The value to send as `Last-Event-ID`. Only the last event of a batch has one.
     #[schema(nullable = false)]
     pub id: Option<String>,
-    /// JSON in text: a row of the list of ensembles, a name, or an operation.
+    /// A JSON string that holds a row of the ensemble list, an ensemble's name or an operation.
     pub data: String,
 }

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use super::member::word;
 
-/// A page of what happened.
+/// A page of an ensemble's timeline.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"items": [], "older": null}))]
 pub struct Timeline {
@@ -19,7 +19,7 @@ pub struct Timeline {
     pub older: Option<String>,
 }
 
-/// Something that happened.
+/// An event on the timeline.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"at": "2026-12-25T03:04:11Z", "kind": "health", "subject": "at_risk", "text": "Health: At risk"}))]
 pub struct TimelineEntry {
@@ -27,13 +27,14 @@ pub struct TimelineEntry {
     pub at: String,
     /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation`, `alert` or `unreadable`; more may be added.
     pub kind: String,
-    /// By kind: the new health, the member's pod, the kind of finding, the Kubernetes object, the operation's id or the alert's rule.
+    /// Depending on `kind`: the new health, the member's pod, the finding's kind, the Kubernetes object, the operation's ID or the alert's
+    /// rule.
     pub subject: Option<String>,
-    /// For people.
+    /// A human-readable description.
     pub text: String,
 }
 
-/// Numbers over time.
+/// Time series of member metrics.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"startsAt": "2026-12-25T03:00:00Z", "stepSeconds": 20, "lines": []}))]
@@ -51,7 +52,7 @@ pub struct SeriesLine {
     pub myid: u8,
     /// `latency` and `fsync` in milliseconds, `bytes` and `heap` in bytes, `outstanding`, `lag`, `connections`, `znodes`.
     pub metric: String,
-    /// Null where nothing was measured.
+    /// One value per step; null if nothing was measured.
     pub values: Vec<Option<f64>>,
 }
 

@@ -16,15 +16,15 @@ pub struct Znode {
     #[schema(example = "/brokers/ids/1")]
     pub path: String,
     pub stat: Stat,
-    /// Null where the ACL does not let it be read.
+    /// The data; null if the ACL denies reading it.
     pub data: Option<Data>,
-    /// Null where the ACL does not let it be read.
+    /// The ACL; null if reading it is denied.
     pub acl: Option<Vec<AclEntry>>,
-    /// Whether the members are known to skip all ACL checks (`skipACL=yes`): then the ACL keeps nobody out.
+    /// Whether the members are known to skip all ACL checks (`skipACL=yes`), so that the ACL has no effect.
     pub acl_skipped: bool,
-    /// The quota that counts for it, its own or that of a znode above; null where there is none.
+    /// The quota that applies, set on this znode or on an ancestor; null if there is none.
     pub quota: Option<ZnodeQuota>,
-    /// The pod that answered.
+    /// The pod that served the read.
     pub member: Option<String>,
     #[schema(format = DateTime)]
     pub read_at: String,
@@ -46,31 +46,31 @@ pub struct Stat {
     pub version: i32,
     pub cversion: i32,
     pub aversion: i32,
-    /// The session that holds it; null for a persistent znode.
+    /// The owning session; null for a persistent znode.
     pub ephemeral_owner: Option<String>,
     pub data_length: i32,
     pub num_children: i32,
 }
 
-/// Data in the form that was asked for, or the first that fits.
+/// A znode's data in the requested format, or in the first format that fits.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18}))]
 pub struct Data {
-    /// Bytes in the znode.
+    /// The size of the stored data.
     pub bytes: u64,
     /// Whether the data is null instead of empty.
     pub null: bool,
-    /// How it is packed, like `gzip`: then `text` is what is inside. Null where it is not.
+    /// The compression, such as `gzip`; null if there is none. If set, `text` is the decompressed data.
     pub packing: Option<&'static str>,
     /// `json`, `text`, `hex`, `raw` or `decoded`.
     pub form: String,
     pub text: String,
-    /// Bytes that `text` stands for.
+    /// The number of bytes that `text` represents.
     pub shown_bytes: u64,
 }
 
-/// One entry of the ACL.
+/// An ACL entry.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"scheme": "world", "id": "anyone", "read": true, "write": true, "create": true, "delete": true, "admin": true}))]
 pub struct AclEntry {
@@ -128,13 +128,13 @@ impl From<ZnodePage> for Znode {
     }
 }
 
-/// A child in a list.
+/// A child of a znode.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"name": "1", "numChildren": 0, "ephemeral": true}))]
 pub struct Child {
     pub name: String,
-    /// Its own children; null where its stat could not be read.
+    /// The number of its children; null if its stat could not be read.
     pub num_children: Option<i32>,
     pub ephemeral: bool,
 }
@@ -145,15 +145,15 @@ impl From<menagerie_model::znode::Child> for Child {
     }
 }
 
-/// A znode that a search found.
+/// A znode that matches a search.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/consumers/billing", "excerpt": "{\"topic\":\"orders.v3\"}", "bytes": 21, "version": 0, "ephemeral": true, "changedAt": "2026-11-25T14:02:17Z"}))]
 pub struct ZnodeHit {
     pub path: String,
-    /// What stands around the text in its data; null where its name has it.
+    /// The data around the match; null if the name matched.
     pub excerpt: Option<String>,
-    /// Bytes of its data.
+    /// The size of the data.
     pub bytes: u64,
     pub version: i32,
     pub ephemeral: bool,
@@ -174,16 +174,16 @@ impl From<Hit> for ZnodeHit {
     }
 }
 
-/// A znode that is not the same in two trees.
+/// A znode that differs between two subtrees.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"below": "orders/retries", "here": 18, "there": null}))]
 pub struct ZnodeDifference {
-    /// Its path below both trees; empty for those themselves.
+    /// The path relative to both roots; empty for the roots themselves.
     #[schema(example = "orders/retries")]
     pub below: String,
-    /// Bytes here; null where it is missing.
+    /// The data size in bytes in this subtree; null if the znode is missing.
     pub here: Option<u64>,
-    /// Bytes there; null where it is missing.
+    /// The data size in bytes in the other subtree; null if the znode is missing.
     pub there: Option<u64>,
 }
 

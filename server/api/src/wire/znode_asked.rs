@@ -11,18 +11,18 @@ use menagerie_service::znode::{Confirmed, invalid};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-/// A new znode.
+/// A request to create a znode.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
 #[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "reason": "CHG-1102"}))]
 pub struct CreateZnode {
-    /// Its path. Its parent must be there.
+    /// The path. The parent must exist.
     #[schema(example = "/config/orders")]
     path: String,
     /// `persistent`, `sequential` or `container`.
     #[schema(example = "persistent", nullable = false)]
     mode: String,
-    /// ZooKeeper deletes it after this time without changes or children.
+    /// The time after which ZooKeeper deletes the znode if it is unchanged and has no children.
     #[schema(nullable = false)]
     ttl_seconds: Option<u32>,
     /// Data as text.
@@ -31,24 +31,24 @@ pub struct CreateZnode {
     /// Data as base64, in place of `text`.
     #[schema(nullable = false)]
     base64: Option<String>,
-    /// Whether data without bytes is null instead of empty.
+    /// Store null instead of empty data.
     null: bool,
-    /// Entries like `sasl:kafka:cdrwa`; those of the parent where there are none.
+    /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to the parent's ACL.
     #[schema(nullable = false)]
     acl: Vec<String>,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1102")]
     pub reason: String,
 }
 
-/// Other data.
+/// A request to replace a znode's data.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 3, "text": "{\"retries\": 5}", "reason": "CHG-1103"}))]
 pub struct WriteZnode {
     #[schema(example = "/config/orders")]
     path: String,
-    /// `stat.version` as it was read; another one now is a conflict.
+    /// The expected `stat.version`. A mismatch is a conflict.
     #[schema(example = 3)]
     version: i32,
     /// Data as text.
@@ -57,133 +57,132 @@ pub struct WriteZnode {
     /// Data as base64, in place of `text`.
     #[schema(nullable = false)]
     base64: Option<String>,
-    /// Whether data without bytes is null instead of empty.
+    /// Store null instead of empty data.
     null: bool,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
-    /// The znode's name, where a client or an operator keeps it.
+    /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// Whether to refuse the change if no undo can be kept.
+    /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo")]
     pub needs_undo: bool,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1103")]
     pub reason: String,
 }
 
-/// Another ACL.
+/// A request to replace a znode's ACL.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 0, "acl": ["sasl:orders:cdrwa", "world:anyone:r"], "reason": "CHG-1104"}))]
 pub struct SetZnodeAcl {
     #[schema(example = "/config/orders")]
     pub path: String,
-    /// `stat.aversion` as it was read.
+    /// The expected `stat.aversion`.
     #[schema(example = 0)]
     version: i32,
-    /// Entries like `sasl:kafka:cdrwa`.
+    /// ACL entries such as `sasl:kafka:cdrwa`.
     pub acl: Vec<String>,
-    /// How many znodes stand at and below it, where all of them get the ACL: `count` of a dry run.
+    /// To set the ACL recursively, the number of znodes in the subtree: `below.count` from a dry run.
     #[schema(nullable = false)]
     below: Option<u64>,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
-    /// The znode's name, where a client or an operator keeps it.
+    /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// `below.newest` of a dry run. A znode that was created below it since is a conflict.
+    /// `below.newest` from a dry run. The request conflicts if a descendant has been created since.
     #[schema(example = "0x100000042", nullable = false)]
     newest: String,
-    /// Whether to refuse the change if no undo can be kept.
+    /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo")]
     pub needs_undo: bool,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1104")]
     pub reason: String,
 }
 
-/// Where a znode goes.
+/// A request to copy or move a subtree.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "to": "/config/orders-2", "reason": "CHG-1105"}))]
 pub struct CopyZnode {
     #[schema(example = "/config/orders")]
     pub path: String,
-    /// The new path. Its parent must be there.
+    /// The destination path. Its parent must exist.
     #[schema(example = "/config/orders-2")]
     to: String,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
-    /// The znode's name, where a client or an operator keeps it.
+    /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// Whether to refuse the change if no undo can be kept.
+    /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo")]
     pub needs_undo: bool,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1105")]
     pub reason: String,
 }
 
-/// A znode that goes.
+/// A request to delete a znode.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 4, "reason": "CHG-1106"}))]
 pub struct DeleteZnode {
     #[schema(example = "/config/orders")]
     pub path: String,
-    /// `stat.version` as it was read; any where it is absent.
+    /// The expected `stat.version`. If omitted, any version matches.
     #[schema(example = 4, nullable = false)]
     version: Option<i32>,
-    /// How many znodes stand at and below it, where all of them go: `count` of a dry run.
+    /// To delete recursively, the number of znodes in the subtree: `below.count` from a dry run.
     #[schema(nullable = false)]
     below: Option<u64>,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
-    /// The znode's name, where a client or an operator keeps it.
+    /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// `below.newest` of a dry run. A znode that was created below it since is a conflict.
+    /// `below.newest` from a dry run. The request conflicts if a descendant has been created since.
     #[schema(example = "0x100000042", nullable = false)]
     newest: String,
-    /// Whether to refuse the change if no undo can be kept.
+    /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo")]
     pub needs_undo: bool,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1106")]
     pub reason: String,
 }
 
-/// A parent whose children are deleted.
+/// A request to delete a znode's children.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/queue", "batch": 50000, "pzxid": "0x100000042", "confirm": "queue", "reason": "CHG-1108"}))]
 pub struct ClearZnode {
     #[schema(example = "/queue")]
     pub path: String,
-    /// The most children to delete, up to 100,000, which is the default.
+    /// The maximum number of children to delete, up to the default of 100,000.
     #[schema(nullable = false)]
     batch: Option<u32>,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     czxid: String,
-    /// `stat.pzxid` as it was read. Children that were created since stay.
+    /// The `stat.pzxid` that was read. Children created since then are not deleted.
     #[schema(example = "0x100000042", nullable = false)]
     pzxid: String,
-    /// The parent's name.
+    /// The parent's name, as confirmation.
     confirm: String,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1108")]
     reason: String,
 }
 
 impl ClearZnode {
-    /// The change that it asks for, and its confirmation.
     pub fn change(&self) -> Result<(ZnodeChange, Confirmed<'_>)> {
         let batch = self.batch.unwrap_or(MAX_ZNODES).to_string();
         let form =
@@ -194,18 +193,17 @@ impl ClearZnode {
     }
 }
 
-/// A change to be undone.
+/// A request to undo a change.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"number": 4711}))]
 pub struct UndoZnodeChange {
-    /// `number` of the change.
+    /// The change's `number`.
     #[schema(example = 4711)]
     pub number: i64,
 }
 
 impl CreateZnode {
-    /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
         let form = ZnodeForm {
@@ -221,7 +219,6 @@ impl CreateZnode {
 }
 
 impl WriteZnode {
-    /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let form = ZnodeForm { path: self.path.clone(), version: self.version.to_string(), ..ZnodeForm::default() };
         with_data(form, ZnodeDeed::Write, bytes(self.text.as_deref(), self.base64.as_deref())?, self.null)
@@ -234,7 +231,6 @@ impl SetZnodeAcl {
         Ok(Confirmed { seen, needs_undo: self.needs_undo, ..confirmed(&self.reason, &self.confirm, "")? })
     }
 
-    /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let form =
             ZnodeForm { path: self.path.clone(), version: self.version.to_string(), acl: self.acl.join("\n"), ..with_below(self.below) };
@@ -243,7 +239,6 @@ impl SetZnodeAcl {
 }
 
 impl CopyZnode {
-    /// The change that it asks for.
     pub fn change(&self, deed: ZnodeDeed) -> Result<ZnodeChange> {
         read(&ZnodeForm { path: self.path.clone(), to: self.to.clone(), ..ZnodeForm::default() }, deed, None)
     }
@@ -255,7 +250,6 @@ impl DeleteZnode {
         Ok(Confirmed { seen, needs_undo: self.needs_undo, ..confirmed(&self.reason, &self.confirm, "")? })
     }
 
-    /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let version = self.version.map(|version| version.to_string()).unwrap_or_default();
         read(&ZnodeForm { path: self.path.clone(), version, ..with_below(self.below) }, ZnodeDeed::Delete, None)
@@ -280,12 +274,12 @@ fn with_below(count: Option<u64>) -> ZnodeForm {
     ZnodeForm { below: count.as_ref().map_or("", |_| "yes").into(), count: count.unwrap_or_default(), ..ZnodeForm::default() }
 }
 
-/// The same rules for programs as for forms.
+/// Parses a change through the web form, so that API clients get the same validation.
 pub fn read(form: &ZnodeForm, deed: ZnodeDeed, data: Option<Vec<u8>>) -> Result<ZnodeChange> {
     form.change(deed, data).map_err(invalid)
 }
 
-/// Data that is sent as text, or as base64 in its place.
+/// Decodes `base64` if it is given, or else returns the bytes of `text`.
 pub fn bytes(text: Option<&str>, base64: Option<&str>) -> Result<Vec<u8>> {
     match base64 {
         Some(base64) => STANDARD.decode(base64).map_err(|_| wrong(Field::Data, ZnodeFault::Base64)),

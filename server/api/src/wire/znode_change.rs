@@ -7,57 +7,57 @@ use menagerie_service::znode::Changed;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A change that was made, or that was only planned.
+/// A planned or applied znode change.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
 pub struct ZnodeChangeMade {
-    /// Its number in the audit, by which it can be undone; null for a plan.
+    /// The change's number in the audit log, used to undo it; null in a dry run.
     #[schema(example = 4711)]
     pub number: Option<i64>,
-    /// The znode; of a sequential one with its number.
+    /// The znode's path, including the suffix of a sequential znode.
     #[schema(example = "/config/orders")]
     pub path: String,
-    /// What stands at and below it; null where nothing does, and once the change is made.
+    /// A summary of the subtree; null if there is none, or once the change has been applied.
     pub below: Option<ZnodesBelow>,
-    /// Why no undo is kept: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if one is.
+    /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
     pub no_undo: Option<&'static str>,
-    /// In the dry run of an ACL: whether it may leave Menagerie without READ or ADMIN, and so unable to undo it.
+    /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
     pub locks_out: bool,
-    /// Parents whose sequence counters are not carried over, so that their sequential children would get numbers again.
+    /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
     pub counters_behind: Vec<String>,
-    /// After `clearZnode`, what became of the children.
+    /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,
 }
 
-/// The children of a parent, after a batch of them was deleted.
+/// The result of deleting a batch of children.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
 pub struct ChildrenCleared {
     pub deleted: u64,
-    /// Those that stay: newer ones, and those with ephemeral, unreadable or more than 100,000 znodes.
+    /// The number of children skipped: newer ones, and subtrees with ephemeral, unreadable or more than 100,000 znodes.
     pub skipped: u64,
-    /// Those that wait for the next batch.
+    /// The number of children left for later batches.
     pub remaining: u64,
 }
 
-/// A znode with everything below it.
+/// A summary of a znode and its descendants.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
 pub struct ZnodesBelow {
-    /// Znodes, with itself.
+    /// The number of znodes, including the subtree's root.
     pub count: u64,
-    /// Bytes of data.
+    /// The total data size.
     pub bytes: u64,
-    /// Those that are ephemeral.
+    /// The number of ephemeral znodes.
     pub ephemeral: u64,
     /// The first 20 paths.
     pub first: Vec<String>,
-    /// The highest `czxid` among them, to be sent back as `newest`.
+    /// The highest `czxid` in the subtree. Send it back as `newest`.
     pub newest: Option<String>,
 }
 
-/// A change in the list.
+/// An entry in a znode's change history.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"number": 4711, "at": "2026-12-21T14:02:17Z", "actor": "mei", "action": "write_znode", "path": "/config/orders", "result": "done",
     "undoable": true, "undone": false}))]
@@ -65,16 +65,16 @@ pub struct ZnodeChangeRow {
     pub number: i64,
     #[schema(format = DateTime)]
     pub at: String,
-    /// Who made it.
+    /// The account that made the change.
     pub actor: String,
-    /// As in the audit.
+    /// The action, as named in the audit log.
     #[schema(example = "write_znode")]
     pub action: &'static str,
     pub path: String,
     /// `started`, `done`, `refused` or `failed`.
     #[schema(example = "done")]
     pub result: &'static str,
-    /// Whether it can be undone, as long as nobody wrote since.
+    /// Whether the change can be undone, provided that the znodes have not been modified since.
     pub undoable: bool,
     pub undone: bool,
 }
@@ -94,7 +94,6 @@ impl From<Changed> for ZnodeChangeMade {
 }
 
 impl ZnodeChangeMade {
-    /// What would be changed.
     pub fn planned(page: ZnodeChangePage) -> Self {
         Self {
             number: None,

@@ -5,21 +5,21 @@ use utoipa::ToSchema;
 
 use super::znode_asked::read;
 
-/// Limits for what stands at and below a znode, and what does.
+/// A subtree's quota and current usage.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/config", "znodes": 1000, "bytes": null, "hardZnodes": null, "hardBytes": null, "version": 0, "usedZnodes": 120, "usedBytes": 48211}))]
 pub struct ZnodeQuota {
-    /// The znode that has it.
+    /// The znode that the quota is set on.
     pub path: String,
-    /// Above these the servers log a warning; null where there is no such limit.
+    /// The soft limit on znodes; null if unset. Servers log a warning when this or `bytes` is exceeded.
     pub znodes: Option<u64>,
     pub bytes: Option<u64>,
-    /// Above these servers from 3.7 on with `enforceQuota=true` reject writes.
+    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes that exceed this or `hardBytes`.
     pub hard_znodes: Option<u64>,
     pub hard_bytes: Option<u64>,
     pub version: i32,
-    /// Znodes at and below it; null where the servers do not tell.
+    /// The number of znodes in the subtree; null if the servers do not report it.
     pub used_znodes: Option<u64>,
     pub used_bytes: Option<u64>,
 }
@@ -40,41 +40,40 @@ impl From<Quota> for ZnodeQuota {
     }
 }
 
-/// Another quota: limits for what stands at and below a znode. Without any of them the quota is removed.
+/// A request to set a subtree's quota. Omit all limits to remove the quota.
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
 #[schema(example = json!({"path": "/config/orders", "znodes": 1000, "bytes": 10_000_000, "reason": "CHG-1107"}))]
 pub struct SetZnodeQuota {
     #[schema(example = "/config/orders")]
     path: String,
-    /// Above this many znodes the servers log a warning. The znode itself counts.
+    /// The soft limit on znodes, including this one. Servers log a warning when it is exceeded.
     #[schema(nullable = false)]
     znodes: Option<u64>,
-    /// Above this many bytes of data the servers log a warning.
+    /// The soft limit on data size. Servers log a warning when it is exceeded.
     #[schema(nullable = false)]
     bytes: Option<u64>,
-    /// Above this many znodes servers from 3.7 on with `enforceQuota=true` reject writes.
+    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes that exceed it.
     #[schema(nullable = false)]
     hard_znodes: Option<u64>,
-    /// Above this many bytes they do.
+    /// The hard limit on data size, enforced like `hardZnodes`.
     #[schema(nullable = false)]
     hard_bytes: Option<u64>,
-    /// `quota.version` as it was read, -1 where there was none; any where it is absent.
+    /// The expected `quota.version`, or -1 if there was no quota. If omitted, any version matches.
     #[schema(nullable = false)]
     version: Option<i32>,
-    /// `stat.czxid` as it was read. A znode that was recreated since is a conflict.
+    /// The expected `stat.czxid`. The request conflicts if the znode has been recreated.
     #[schema(example = "0x100000002", nullable = false)]
     pub czxid: String,
-    /// The znode's name, where a client or an operator keeps it.
+    /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// Kept in the audit; at most 500 characters.
+    /// The reason for the audit log; at most 500 characters.
     #[schema(example = "CHG-1107")]
     pub reason: String,
 }
 
 impl SetZnodeQuota {
-    /// The change that it asks for.
     pub fn change(&self) -> Result<ZnodeChange> {
         let typed = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
         let form = ZnodeForm {

@@ -9,30 +9,30 @@ use utoipa::ToSchema;
 
 use super::znode_asked::{bytes, wrong};
 
-/// A znode as it is taken along.
+/// A znode in an export or import.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}))]
 pub struct ZnodeRecord {
     #[schema(example = "/config/orders")]
     path: String,
-    /// Its data, where that is text.
+    /// The data, if it is text.
     #[serde(default)]
     #[schema(nullable = false)]
     text: Option<String>,
-    /// Its data as base64, where it is none.
+    /// The data as base64, if it is binary.
     #[serde(default)]
     #[schema(nullable = false)]
     base64: Option<String>,
-    /// Whether data without bytes is null. If this is absent, it is created empty, and an existing null counts as the same.
+    /// Whether empty data is null. If omitted, the znode is created with empty data, and existing null data counts as equal.
     #[serde(default)]
     #[schema(nullable = false)]
     null: Option<bool>,
-    /// Whether an existing znode keeps its data, even with `replace`: for parents whose data is unknown.
+    /// Keep an existing znode's data, even with `replace`. Intended for parents whose data is unknown.
     #[serde(default, rename = "keepData")]
     #[schema(nullable = false)]
     keep_data: bool,
-    /// Entries like `sasl:kafka:cdrwa`; everybody may do everything where there are none.
+    /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to `world:anyone:cdrwa`, which is unrestricted.
     #[serde(default)]
     #[schema(nullable = false)]
     acl: Vec<String>,
@@ -60,52 +60,51 @@ impl ZnodeCounter {
     }
 }
 
-/// Znodes to be created.
+/// A request to import znodes.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"znodes": [{"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}], "replace": false, "reason": "CHG-1107"}))]
 pub struct ImportZnodes {
-    /// As an export has them, parents first.
+    /// The znodes in export format, parents first.
     pub znodes: Vec<ZnodeRecord>,
     /// Counters to advance. If a tree takes several requests, send them with the last, instead of with their znodes.
     #[serde(default)]
     #[schema(nullable = false)]
     pub counters: Vec<ZnodeCounter>,
-    /// Entries like `sasl:kafka:cdrwa`, which replace those whose digests are hidden.
+    /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are hidden.
     #[serde(default)]
     #[schema(nullable = false)]
     pub substitute_acl: Vec<String>,
-    /// Whether znodes that hold something else get the data that is sent.
+    /// Overwrite the data of existing znodes that differ.
     #[serde(default)]
     #[schema(nullable = false)]
     pub replace: bool,
-    /// Kept in the audit; at most 500 characters. A dry run needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1107", nullable = false)]
     pub reason: String,
 }
 
-/// What an import did, or would do.
+/// The result of an import or of its dry run.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"number": 4712, "created": 1, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": []}))]
 pub struct ZnodesImported {
-    /// Its number in the audit, by which it can be undone; null where nothing was written.
+    /// The import's number in the audit log, used to undo it; null if nothing was written.
     pub number: Option<i64>,
     pub created: u64,
     pub replaced: u64,
-    /// Those that were so already.
+    /// The number of znodes that already had the same data.
     pub same: u64,
-    /// Those that hold something else and were left alone.
+    /// The number of znodes that have different data and were left unchanged.
     pub conflicts: u64,
-    /// The first 20 of them.
+    /// The first 20 conflicting paths.
     pub first: Vec<String>,
-    /// Parents whose sequence counters are not carried over, so that their sequential children would get numbers again.
+    /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
     pub counters_behind: Vec<String>,
 }
 
 impl ZnodeRecord {
-    /// The znode that it means.
     pub fn read(self) -> Result<Record> {
         let path = ZnodePath::parse_input(&self.path).map_err(|fault| wrong(Field::Path, ZnodeFault::Path(fault)))?;
         let data = bytes(self.text.as_deref(), self.base64.as_deref())?;

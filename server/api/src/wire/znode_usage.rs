@@ -5,7 +5,7 @@ use menagerie_model::znode::{
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// How much a tree holds.
+/// A breakdown of a subtree's size.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"total": {"path": "/config", "bytes": 21, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 21, "earlierZnodes": 1},
@@ -16,41 +16,41 @@ pub struct ZnodeUsage {
     pub branches: Vec<ZnodeBranch>,
     /// Up to five parents whose list of children takes more than half of the default `jute.maxbuffer`.
     pub wide: Vec<WideZnode>,
-    /// Znodes that were looked at.
+    /// The number of znodes read.
     pub read: u64,
-    /// Whether ACLs or the time limit left something out.
+    /// Whether the result is incomplete because of ACLs or the time limit.
     pub partial: bool,
     /// When the earlier figures were measured.
     #[schema(format = DateTime)]
     pub earlier_at: Option<String>,
 }
 
-/// A znode with everything below it.
+/// The size of a znode and its descendants.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/brokers", "bytes": 918000, "znodes": 7210, "children": 3, "estimated": false, "earlierBytes": 902000, "earlierZnodes": 7090}))]
 pub struct ZnodeBranch {
     pub path: String,
-    /// Paths and data.
+    /// The total size of paths and data.
     pub bytes: u64,
     pub znodes: u64,
-    /// Its direct children.
+    /// The number of direct children.
     pub children: u64,
     /// Whether `bytes` and `znodes` come from a sample.
     pub estimated: bool,
-    /// Null where it is not known.
+    /// The size at the earlier measurement; null if unknown.
     pub earlier_bytes: Option<u64>,
     pub earlier_znodes: Option<u64>,
 }
 
-/// A parent of very many znodes.
+/// A znode with very many children.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/overseer/queue", "children": 50000, "listBytes": 850020}))]
 pub struct WideZnode {
     pub path: String,
     pub children: u64,
-    /// The size of the answer that lists them.
+    /// The size of the response that lists the children.
     pub list_bytes: u64,
 }
 

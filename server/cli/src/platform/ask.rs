@@ -1,4 +1,4 @@
-//! Each verb: ask, print as wished, and end with a code that says whether OpenSaola did it.
+//! Runs the package and operator subcommands. The exit code shows whether OpenSaola applied the change.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::{
     client::Remote,
 };
 
-/// About packages.
+/// Runs a package subcommand.
 pub(crate) async fn package(remote: &Remote, out: Output, ask: &Package) -> Result<(), Failure> {
     match ask {
         Package::List { cluster } => show(out, &listed(remote, &["packages"], cluster.as_deref()).await?, table::packages),
@@ -39,7 +39,7 @@ pub(crate) async fn package(remote: &Remote, out: Output, ask: &Package) -> Resu
     }
 }
 
-/// About operators.
+/// Runs an operator subcommand.
 pub(crate) async fn operator(remote: &Remote, out: Output, ask: &Operator) -> Result<(), Failure> {
     match ask {
         Operator::List { cluster } => show(out, &listed(remote, &["platform", "operators"], cluster.as_deref()).await?, table::operators),
@@ -105,8 +105,8 @@ fn ended(out: Output, change: &Value) -> Result<(), Failure> {
 
 fn outcome(change: &Value) -> Result<(), Failure> {
     match (change["state"].as_str(), change["blockedBy"].as_str()) {
-        (_, Some(why)) => Err(Failure::Blocked(format!("it would be refused: {why}"))),
-        (Some("waiting"), _) => Err(Failure::Failed("it is written, and OpenSaola has not done it within 30 s".into())),
+        (_, Some(why)) => Err(Failure::Blocked(format!("the change would be refused: {why}"))),
+        (Some("waiting"), _) => Err(Failure::Failed("the change was written, but OpenSaola did not apply it within 30 s".into())),
         _ => Ok(()),
     }
 }

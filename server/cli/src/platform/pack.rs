@@ -1,4 +1,4 @@
-//! A package as the panel takes it: an archive as it is, or a folder packed as one. The panel names its root by component and version.
+//! Prepares a package for upload. The server renames the archive's root folder after the component and version.
 
 use std::{
     fs,
@@ -9,7 +9,7 @@ use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 
 use crate::Failure;
 
-/// The bytes to send.
+/// Reads an archive unchanged, or packs a folder into one.
 pub fn archive(file: &Path) -> Result<Vec<u8>, Failure> {
     let failed = |error| Failure::Usage(format!("could not read {}: {error}", file.display()));
     if fs::metadata(file).map_err(failed)?.is_dir() { folder(file).map_err(failed) } else { fs::read(file).map_err(failed) }
@@ -27,7 +27,7 @@ fn folder(root: &Path) -> std::io::Result<Vec<u8>> {
     Ok(compress_to_vec(tar.into_inner()?.as_slice(), CompressionLevel::Fastest))
 }
 
-/// Every file below, in order. Hidden ones are left out, as OpenSaola's own command does; a link is followed nowhere.
+/// Lists files recursively, sorted. Skips symlinks and, like OpenSaola's CLI, hidden entries.
 fn files(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {

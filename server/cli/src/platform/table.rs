@@ -1,4 +1,4 @@
-//! Packages and operators as tables for people.
+//! Formats packages and operators for the terminal.
 
 use serde_json::Value;
 
@@ -16,8 +16,9 @@ pub fn packages(items: &Value) -> String {
 
 pub fn package(package: &Value) -> String {
     let head = format!("{}/{}: {}", field(package, "cluster"), field(package, "name"), field(package, "state"));
-    let threatens =
-        package["threatens"].as_str().map(|good| format!("\nwarning   OpenSaola disables {good} for it at its next start: heal it"));
+    let threatens = package["threatens"]
+        .as_str()
+        .map(|good| format!("\nwarning   at its next start, OpenSaola will disable {good} in favour of this package: heal it"));
     let errors = rows(&package["errors"]).filter_map(Value::as_str).map(|error| format!("\nerror     {error}"));
     let named = |kind: &'static str, key: &str| {
         rows(&package[key]).map(move |user| format!("\n{kind:9} {}/{}", field(user, "namespace"), field(user, "name"))).collect::<String>()
@@ -59,7 +60,7 @@ pub fn operators(items: &Value) -> String {
     table.trim_fmt()
 }
 
-/// A change of either, planned or written.
+/// Formats a planned or applied change to a package or an operator.
 pub fn change(change: &Value) -> String {
     let about = match change["package"].as_str() {
         Some(package) => format!("{}/{package}", field(change, "cluster")),
@@ -84,7 +85,7 @@ pub fn update(update: &Value) -> String {
     }
 }
 
-/// A write to a package's Secret is an object, one to an operator a sentence.
+/// Formats one write. The API returns an object for a package's Secret and a sentence for an operator.
 fn written(write: &Value) -> String {
     match (write.as_str(), write["annotate"].as_str()) {
         (Some(said), _) => said.to_owned(),

@@ -1,4 +1,4 @@
-//! Each verb about znodes: ask, then print as wished.
+//! Runs the `menagerie znodes` subcommands.
 
 use std::{
     fs,
@@ -26,7 +26,7 @@ use super::{
     source,
 };
 
-/// Does what was asked, and prints it.
+/// Runs a subcommand and prints its result.
 pub(crate) async fn run(remote: &Remote, out: Output, ask: &Znodes) -> Result<(), Failure> {
     match ask {
         Znodes::Get { ensemble, path } => show(out, &remote.get(&below(ensemble, &["znode"])?, &[("path", path)]).await?, table::znode),
@@ -111,7 +111,7 @@ async fn plan_deletion(remote: &Remote, at: &At) -> Result<Value, Failure> {
     remote.post(&below(&at.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &json!({ "path": at.path })).await
 }
 
-/// Asks first if no undo would be kept. If one would, the deletion depends on it.
+/// Deletes a znode or subtree. Prompts first if the deletion can't be undone; otherwise requires the server to keep an undo.
 async fn delete(remote: &Remote, out: Output, at: &At, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
     let plan = plan_deletion(remote, at).await?;
     let mut body = json!({ "below": all });
@@ -127,7 +127,7 @@ async fn delete(remote: &Remote, out: Output, at: &At, all: Option<u64>, newest:
     change(remote, out, at, "delete", body).await
 }
 
-/// Asks before an ACL locks Menagerie out.
+/// Prompts for confirmation if the ACL may lock Menagerie out.
 async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result<(), Failure> {
     let address = below(&at.ensemble, &["znode", "acl"])?;
     let plan = remote.post(&address, &[("dryRun", "true")], &json!({ "path": at.path, "acl": entries })).await?;
@@ -138,19 +138,19 @@ async fn warn_of_lockout(remote: &Remote, at: &At, entries: &[String]) -> Result
     warn_and_ask(&warning, "the ACL was not changed")
 }
 
-/// Without a terminal it only warns, so that scripts go on.
+/// Prints a warning and prompts for confirmation. Skips the prompt without a terminal, so that scripts continue.
 fn warn_and_ask(warning: &str, if_declined: &str) -> Result<(), Failure> {
     eprintln!("warning: {warning}");
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
         return Ok(());
     }
-    eprint!("Go on? [y/N] ");
+    eprint!("Continue? [y/N] ");
     let mut answer = String::new();
     std::io::stdin().read_line(&mut answer).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
     if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked(if_declined.into())) }
 }
 
-/// The version that was typed, or else that field of the znode's stat.
+/// Returns the given version, or else `field` of the znode's current stat.
 async fn or_current(remote: &Remote, at: &At, field: &str, typed: Option<i64>) -> Result<Value, Failure> {
     match typed {
         Some(version) => Ok(version.into()),

@@ -11,10 +11,10 @@ use super::{
     At,
 };
 
-/// Batches in a row that may delete nothing, because clients changed their znodes first.
+/// Limit on consecutive batches that delete nothing because clients changed the znodes first.
 const MAX_IDLE_BATCHES: u32 = 10;
 
-/// Prints the progress to the standard error, and the totals at the end.
+/// Deletes up to `limit` children. Prints progress to stderr, and the totals at the end.
 pub(crate) async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, batch: u64) -> Result<(), Failure> {
     let stat = remote.get(&below(&at.ensemble, &["znode"])?, &[("path", &at.path)]).await?["stat"].take();
     let czxid = at.czxid.as_deref().or(stat["czxid"].as_str());
@@ -26,7 +26,7 @@ pub(crate) async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, bat
         let answer = match remote.post(&below(&at.ensemble, &["znode", "clear"])?, &[], &body).await {
             Ok(answer) => answer,
             Err(failure) => match skipped_when_nothing_is_left(&failure) {
-                // Consumers took the rest since the last batch.
+                // Consumers deleted the remaining children since the last batch.
                 Some(count) if has_begun || count == 0 => {
                     skipped = count;
                     remaining = 0;
@@ -41,7 +41,7 @@ pub(crate) async fn clear(remote: &Remote, out: Output, at: &At, limit: u64, bat
         skipped = count("skipped");
         remaining = count("remaining");
         eprintln!("deleted {deleted}, {remaining} left  change {}", answer["number"]);
-        // Beside a faster consumer nothing is deleted either, but nothing is skipped.
+        // A faster consumer also causes empty batches, but those skip nothing.
         idle_batches = if count("deleted") == 0 && skipped > 0 { idle_batches + 1 } else { 0 };
         if idle_batches == MAX_IDLE_BATCHES {
             let reason = "clients keep changing the first children; a larger --batch and --limit get past them";

@@ -1,4 +1,4 @@
-//! An export as it comes from the server. Where it breaks off, it goes on behind the last znode that came.
+//! Streams an export from the server. If it is interrupted, resumes after the last znode received.
 
 use serde_json::Value;
 
@@ -11,10 +11,10 @@ use super::super::{
 pub struct Export<'a> {
     remote: &'a Remote,
     address: Vec<&'a str>,
-    /// The znode that it begins with.
+    /// The root of the exported subtree.
     pub root: &'a str,
     lines: Lines,
-    /// The last path of this answer: one that breaks before its first znode is not asked for again.
+    /// The last path in the current response. A response that fails before its first znode isn't retried.
     last: Option<String>,
 }
 
@@ -25,13 +25,13 @@ impl<'a> Export<'a> {
         Ok(Self { remote, address, root, lines, last: None })
     }
 
-    /// The next line, and the znode in it; nothing at the end.
+    /// Returns the next line and its parsed znode, or `None` at the end.
     pub async fn next(&mut self) -> Result<Option<(String, Value)>, Failure> {
         loop {
             match self.lines.next().await {
                 Ok(None) => return Ok(None),
                 Ok(Some(line)) => {
-                    let unreadable = |error| Failure::Failed(format!("could not read the server's answer: {error}"));
+                    let unreadable = |error| Failure::Failed(format!("could not read the server's response: {error}"));
                     let znode: Value = serde_json::from_str(&line).map_err(unreadable)?;
                     self.last = znode["path"].as_str().map(str::to_owned);
                     return Ok(Some((line, znode)));
@@ -45,7 +45,7 @@ impl<'a> Export<'a> {
         }
     }
 
-    /// Prints it as it comes.
+    /// Prints each line as it arrives.
     pub async fn print(mut self) -> Result<(), Failure> {
         while let Some((line, _)) = self.next().await? {
             print(&line)?;

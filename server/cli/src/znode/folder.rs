@@ -1,5 +1,7 @@
-//! Exported znodes as a folder that people can read, compare and keep in Git: one for each znode, its data in `%data` and its ACL in `%acl`. A `%` in a name is
-//! written `%25` and a dot at its beginning `%2E`, so that no znode has the name of one of these files, or of `.git`. In any other folder, each file is a znode.
+//! Stores an export as a folder tree that can be read, diffed and kept in Git.
+//!
+//! Each znode is a folder, with its data in `%data` and its ACL in `%acl`. In names, `%` is escaped as `%25` and a leading dot as `%2E`, so
+//! that no znode collides with these files or `.git`. In a folder that isn't an export, each file is imported as a znode.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,12 +18,12 @@ use super::{super::Failure, export::Export};
 
 const DATA: &str = "%data";
 const ACL: &str = "%acl";
-/// An empty file that says that empty data is null.
+/// An empty marker file: the data is null rather than empty.
 const NULL: &str = "%null";
 /// The number of the next sequential child.
 const SEQUENCE: &str = "%sequence";
 
-/// Writes an export into a folder, which stands for the znode that it begins with. Znodes of an earlier export that are gone go there, too, once all has come.
+/// Writes an export into `to`, which represents its root. Znodes left over from an earlier export are removed once the export is complete.
 pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
     let failed = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
     let mut gone = BTreeSet::new();
@@ -29,9 +31,9 @@ pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failu
         let path = znode["path"].as_str().unwrap_or_default();
         let names = path.strip_prefix(export.root).unwrap_or(path).split('/').filter(|name| !name.is_empty());
         let folder = names.fold(to.to_owned(), |folder, name| folder.join(escaped(name)));
-        // A folder that exists but wasn't listed is another one's, under a name that the file system takes for the same.
+        // If the folder exists but wasn't listed, it belongs to another znode whose name the file system treats as equal.
         if !gone.remove(&folder) && folder != to && folder.exists() {
-            let advice = "this file system doesn't tell its name from another in that folder. Remove the other, or export to a file";
+            let advice = "this file system can't distinguish its name from another in that folder. Remove the other, or export to a file";
             return Err(failed(&folder, io::Error::other(advice)));
         }
         gone.extend(write_one(&folder, &znode).and_then(|()| children(&folder)).map_err(|error| failed(&folder, error))?);
@@ -58,7 +60,7 @@ fn write_or_remove(file: &Path, text: Option<String>) -> io::Result<()> {
     }
 }
 
-/// Removes what an export wrote there, and nothing else.
+/// Removes only the files and folders that an export wrote.
 fn remove(folder: &Path) -> io::Result<()> {
     if !folder.join(ACL).exists() {
         return Ok(());
@@ -68,7 +70,7 @@ fn remove(folder: &Path) -> io::Result<()> {
     unless(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
-/// The znodes of a folder, which stands for the root: each before those in it, by name. `skip` hears of every entry that is left out.
+/// Reads the znodes in `from`, which represents the root: parents first, siblings by name. Calls `on_skip` for each skipped entry.
 pub fn read(from: PathBuf, skip: fn(String)) -> impl Iterator<Item = Result<Value, Failure>> {
     let mut waiting = vec![(from, ZnodePath::root())];
     std::iter::from_fn(move || {
@@ -92,7 +94,7 @@ fn is_exported(folder: &Path) -> bool {
     folder.join(ACL).exists() || folder.join(DATA).exists()
 }
 
-/// Returns the entries that stand for znodes, by the znodes' names.
+/// Returns the entries that represent znodes, keyed by znode name.
 fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, PathBuf>> {
     let mut znodes = BTreeMap::new();
     let is_exported = is_exported(folder);
@@ -111,7 +113,7 @@ fn list_znodes(folder: &Path, skip: fn(String)) -> io::Result<BTreeMap<String, P
         };
         match name {
             Err(why) => skip(format!("{}: {why}", location.display())),
-            Ok(name) if znodes.contains_key(&name) => return Err(io::Error::other(format!("two entries stand for the znode {name}"))),
+            Ok(name) if znodes.contains_key(&name) => return Err(io::Error::other(format!("two entries map to the znode {name}"))),
             Ok(name) => {
                 ZnodePath::parse(&format!("/{name}")).map_err(|_| io::Error::other(format!("{name:?} can't be the name of a znode")))?;
                 znodes.insert(name, location);
@@ -132,7 +134,7 @@ fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<Value> {
         znode["keepData"] = true.into();
     }
     if let Some(next) = String::from_utf8_lossy(&optional(SEQUENCE)?).split_whitespace().next() {
-        znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} holds no number")))?.into();
+        znode["sequence"] = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} doesn't contain a number")))?.into();
     }
     Ok(znode)
 }
@@ -144,7 +146,7 @@ fn read_data(file: &Path) -> io::Result<Vec<u8>> {
     fs::read(file)
 }
 
-/// The folders in it that may stand for znodes.
+/// Lists the subfolders that aren't hidden.
 fn children(folder: &Path) -> io::Result<BTreeSet<PathBuf>> {
     let mut children = BTreeSet::new();
     for entry in fs::read_dir(folder)? {

@@ -1,4 +1,4 @@
-//! Znodes on their way in, sent in pieces. What is there already is skipped, so an import that broke off is simply done again.
+//! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run again.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znode::{ZnodePath, change::MOST_BYTES};
@@ -9,24 +9,21 @@ use super::{
     Importing,
 };
 
-/// Bytes and znodes that are sent at a time.
 const PIECE_BYTES: usize = 1_500_000;
 const PIECE: usize = 1_000;
-/// Counters that are sent at a time.
 const COUNTERS: usize = 250;
-/// Conflicts that are named.
 const NAMED: usize = 20;
 
 pub struct Import<'a> {
     remote: &'a Remote,
     address: Vec<&'a str>,
     how: &'a Importing,
-    /// The first znode, and where it goes.
+    /// The path of the first znode, which is mapped to `under`.
     root: Option<ZnodePath>,
     under: Option<ZnodePath>,
     piece: Vec<Value>,
     bytes: usize,
-    /// Sent last, because each child that is created advances its parent.
+    /// Sequence counters. Sent last, because creating a child advances its parent's counter.
     counters: Vec<Value>,
     sum: Value,
 }
@@ -48,7 +45,7 @@ impl<'a> Import<'a> {
         })
     }
 
-    /// Takes the next znode, parents first.
+    /// Queues a znode, and sends the batch if it is full. Parents must come first.
     pub async fn add(&mut self, mut znode: Value) -> Result<(), Failure> {
         if let Some(under) = &self.under {
             let own = path("path", znode["path"].as_str().unwrap_or_default())?;
@@ -77,7 +74,7 @@ impl<'a> Import<'a> {
         Ok(())
     }
 
-    /// Sends the rest, and answers what came of all.
+    /// Sends the last batch and the counters, and returns the totals.
     pub async fn finish(mut self) -> Result<Value, Failure> {
         self.send(&[]).await?;
         for counters in std::mem::take(&mut self.counters).chunks(COUNTERS) {

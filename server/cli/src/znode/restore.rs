@@ -1,4 +1,4 @@
-//! A restore, from its beginning to its result.
+//! Runs `menagerie znodes restore`.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use super::super::{
 
 const LOOK: Duration = Duration::from_millis(500);
 
-/// Asks for it and waits. It fails if a znode, a branch or a sequence counter is known to be missing.
+/// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to be missing.
 pub(crate) async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted: &Value) -> Result<(), Failure> {
     let address = below(ensemble, &["restores"])?;
     let mut restore = remote.post(&address, &[], wanted).await?;
@@ -31,10 +31,13 @@ pub(crate) async fn restore(remote: &Remote, out: Output, ensemble: &str, wanted
     match restore["error"].as_str() {
         Some(error) => failure(format!("the restore failed: {error}")),
         None if restore["different"] != 0 => failure("the restored znodes differ from the backup".into()),
-        None if restore["denied"] != 0 => failure(format!("the backup is incomplete: ACLs kept back {} branches", restore["denied"])),
-        None if restore["countersBehindCount"] != 0 => {
-            failure(format!("the sequence counters of {} znodes start again: don't switch clients to it", restore["countersBehindCount"]))
+        None if restore["denied"] != 0 => {
+            failure(format!("the backup is incomplete: ACLs denied access to {} branches", restore["denied"]))
         }
+        None if restore["countersBehindCount"] != 0 => failure(format!(
+            "the sequence counters of {} znodes were reset: don't switch clients to this ensemble",
+            restore["countersBehindCount"]
+        )),
         None => Ok(()),
     }
 }

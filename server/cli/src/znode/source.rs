@@ -38,7 +38,7 @@ fn open(from: &Path, skip: fn(String)) -> Result<Znodes, Failure> {
     let failed = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
     let source: Box<dyn Read> = if from == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(from).map_err(failed)?) };
     let file = import_file::read(source, LIMITS).map_err(explain)?;
-    file.skipped.iter().for_each(|path| skip(format!("{path}: ZooKeeper keeps it for itself")));
+    file.skipped.iter().for_each(|path| skip(format!("{path}: reserved by ZooKeeper")));
     Ok(Box::new(file.znodes.map(|znode| znode.map_err(explain))))
 }
 

@@ -118,7 +118,7 @@ impl AlertsConfig {
         for (i, receiver) in self.receivers.iter().enumerate() {
             let key = |name: &str| format!("alerts.receivers[{i}].{name}");
             if check_label(&receiver.name, 63).is_err() || self.receivers[..i].iter().any(|other| other.name == receiver.name) {
-                return Err(wrong(key("name"), "must be a name of its own, of a–z, 0–9 and `-`"));
+                return Err(wrong(key("name"), "must be unique and contain only a–z, 0–9 and `-`"));
             }
             oidc::one_of(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
             receiver.read_url(&key("url"))?;
@@ -133,7 +133,7 @@ impl AlertsConfig {
                 return Err(wrong(key("language"), "must be `en` or `zh-Hans`"));
             }
             if receiver.ensembles.iter().any(|scope| scope.path().is_some()) {
-                return Err(wrong(key("ensembles"), "names a path, and alerts are about whole ensembles"));
+                return Err(wrong(key("ensembles"), "must not contain a path, because alerts apply to whole ensembles"));
             }
             for (name, all) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
                 if receiver.kind == ReceiverKind::Email && (all.is_empty() || all.iter().any(|one| one.parse::<Mailbox>().is_err())) {
@@ -159,7 +159,7 @@ impl ReceiverConfig {
         let schemes = if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
         let url = Url::parse(text.expose_secret()).ok();
         let url = url.filter(|url| schemes.contains(&url.scheme()) && url.has_host());
-        url.ok_or_else(|| wrong(key, format!("must be an address that begins with {}:// or {}://", schemes[0], schemes[1])))
+        url.ok_or_else(|| wrong(key, format!("must be a URL that starts with {}:// or {}://", schemes[0], schemes[1])))
     }
 
     /// Reads the current secret, if one is configured.

@@ -107,7 +107,7 @@ impl BackupConfig {
             [("folder", self.folder.is_some()), ("s3", self.s3.is_some()), ("gcs", self.gcs.is_some()), ("azure", self.azure.is_some())];
         let mut given = places.into_iter().filter_map(|(key, is_given)| is_given.then_some(key));
         if let (Some(first), Some(second)) = (given.next(), given.next()) {
-            return Err(wrong(format!("backup.{second}"), format!("is given as well as `backup.{first}`: choose one")));
+            return Err(wrong(format!("backup.{second}"), format!("conflicts with `backup.{first}`: choose one")));
         }
         if let Some(s3) = &self.s3 {
             s3.url()?;
@@ -177,5 +177,5 @@ fn parse_endpoint(key: &str, endpoint: &str) -> Result<Option<Url>, ConfigError>
         return Ok(None);
     }
     let url = Url::parse(endpoint).ok().filter(|url| ["http", "https"].contains(&url.scheme()) && url.username().is_empty());
-    url.map(Some).ok_or_else(|| wrong(key, "must be an address like https://s3.example"))
+    url.map(Some).ok_or_else(|| wrong(key, "must be a URL like https://s3.example"))
 }

@@ -78,7 +78,7 @@ impl Config {
             |path: &str| path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.~".contains(&byte)) && !path.contains("//");
         match url.filter(|url| matches!(url.scheme_str(), Some("http" | "https")) && is_plain(url.path())) {
             Some(_) => Ok(()),
-            None => Err(wrong("public_url", format!("`{text}` is no address like https://tools.example/menagerie/"))),
+            None => Err(wrong("public_url", format!("`{text}` is not a URL like https://tools.example/menagerie/"))),
         }
     }
 
@@ -89,7 +89,7 @@ impl Config {
             return Err(wrong("clusters", "name at least one Kubernetes cluster"));
         }
         if self.metrics_listen == Some(self.listen) {
-            return Err(wrong("metrics_listen", "is the address of the panel itself; metrics need one of their own"));
+            return Err(wrong("metrics_listen", "must differ from `listen`"));
         }
         for (i, cluster) in self.clusters.iter().enumerate() {
             let key = format!("clusters[{i}].name");
@@ -101,7 +101,7 @@ impl Config {
             let namespaces = [("namespace", cluster.namespace.as_ref()), ("opensaola_namespace", Some(&cluster.opensaola_namespace))];
             for (key, name) in namespaces.into_iter().filter_map(|(key, name)| Some((key, name?))) {
                 check_label(name, 63).map_err(|fault| {
-                    let why = format!("`{name}` is not the name of a namespace: {}", said(fault));
+                    let why = format!("`{name}` is not a valid namespace name: {}", said(fault));
                     wrong(format!("clusters[{i}].{key}"), why)
                 })?;
             }
@@ -111,7 +111,7 @@ impl Config {
         }
         for (i, offered) in self.versions.iter().enumerate().filter(|(_, offered)| offered.driver == DriverKind::OpenSaola) {
             if platform::repository(&offered.version, &offered.image).is_none() {
-                let why = "OpenSaola's package makes REGISTRY/PROJECT/zookeeper:3.7.2 of version 3.7.2 and …/zookeeper:3.7.1-2 of 3.7.1, and knows no other";
+                let why = "OpenSaola's package only supports REGISTRY/PROJECT/zookeeper:3.7.2 for version 3.7.2 and …/zookeeper:3.7.1-2 for 3.7.1";
                 return Err(wrong(format!("versions[{i}].image"), format!("`{}`: {why}", offered.image)));
             }
         }
@@ -155,7 +155,7 @@ impl Config {
         if key.expose_secret().len() < SHORTEST_KEY {
             return Err(wrong(
                 "encryption_key",
-                format!("must have at least {SHORTEST_KEY} characters: `openssl rand -base64 32` makes one"),
+                format!("must have at least {SHORTEST_KEY} characters: `openssl rand -base64 32` generates one"),
             ));
         }
         Ok(Some(key))

@@ -105,9 +105,9 @@ fn put(place: &mut Value, path: &[String], value: Value) -> Result<(), String> {
             }
             put(&mut list[number], rest, value)
         }
-        (Value::Array(_, list), _) => Err(format!("`{next}` is no place in a list of {}", list.len())),
+        (Value::Array(_, list), _) => Err(format!("`{next}` is not a valid index for a list of length {}", list.len())),
         (Value::Dict(_, dict), _) => put(dict.entry(next.clone()).or_insert_with(|| Dict::new().into()), rest, value),
-        _ => Err(format!("`{next}` stands below a value")),
+        _ => Err(format!("`{next}` is nested under a key that is not a table")),
     }
 }
 
@@ -155,7 +155,7 @@ mod tests {
             let example = load("", &[("PASSWORD", password), ("PROBE__TIMEOUT_MS", "5000"), ("PROBE__OFTEN", "true")]).unwrap();
             assert_eq!((example.password.as_str(), example.probe), (password, Probe { timeout_ms: 5_000, often: true }));
         }
-        assert_eq!(load("", &[("PASSWORD", "\"12\"")]).unwrap().password, "12", "quotes around a text are none of it");
+        assert_eq!(load("", &[("PASSWORD", "\"12\"")]).unwrap().password, "12", "surrounding quotes are stripped");
     }
 
     #[test]

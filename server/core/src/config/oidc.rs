@@ -68,7 +68,7 @@ impl OidcConfig {
         let host_of =
             |address: &str| address.parse::<Uri>().ok().filter(|uri| uri.scheme().is_some()).and_then(|uri| uri.host().map(str::to_owned));
         if host_of(&self.issuer).is_none() {
-            return Err(wrong("oidc.issuer", format!("`{}` is no address like https://login.example", self.issuer)));
+            return Err(wrong("oidc.issuer", format!("`{}` is not a URL like https://login.example", self.issuer)));
         }
         if self.client_id.trim().is_empty() {
             return Err(wrong("oidc.client_id", "is empty"));
@@ -80,7 +80,7 @@ impl OidcConfig {
             return Err(wrong("oidc.groups_valid_hours", "must be above zero"));
         }
         let Some(url) = &config.public_url else {
-            return Err(wrong("public_url", "is needed by `oidc`: the provider sends people back to it"));
+            return Err(wrong("public_url", "is required by `oidc`: the provider redirects users to it"));
         };
         let is_near = host_of(url).is_some_and(|host| host == "localhost" || host.starts_with("127.") || host == "[::1]");
         if config.session.secure_cookie && url.starts_with("http:") && !is_near {
@@ -101,7 +101,7 @@ impl OidcConfig {
 pub(super) fn one_of(key: &str, itself: Option<&SecretString>, file: Option<&Path>) -> Result<(), ConfigError> {
     match (itself, file) {
         (None, None) => Err(wrong(format!("{key}_file"), format!("give a file, or the secret itself as `{key}`"))),
-        (Some(_), Some(_)) => Err(wrong(key, format!("is given as well as `{key}_file`"))),
+        (Some(_), Some(_)) => Err(wrong(key, format!("conflicts with `{key}_file`"))),
         _ => Ok(()),
     }
 }

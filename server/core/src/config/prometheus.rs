@@ -48,7 +48,7 @@ impl Config {
                 ));
             }
             if !Url::parse(one.url.expose_secret()).is_ok_and(|url| ["http", "https"].contains(&url.scheme())) {
-                return Err(wrong(format!("prometheus[{i}].url"), "must be an address like http://prometheus.monitoring:9090"));
+                return Err(wrong(format!("prometheus[{i}].url"), "must be a URL like http://prometheus.monitoring:9090"));
             }
         }
         Ok(())

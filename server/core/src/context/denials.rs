@@ -52,7 +52,7 @@ impl Denials {
     pub fn note(&self, account: Uuid, denial: Denial) -> bool {
         let key = (account, denial.verb, denial.ensemble.clone());
         self.is_new(key)
-            && self.0.sender.try_send(denial).inspect_err(|_| tracing::warn!("a refusal was not audited: too many wait")).is_ok()
+            && self.0.sender.try_send(denial).inspect_err(|_| tracing::warn!("a denied request was not audited: the queue is full")).is_ok()
     }
 
     fn is_new(&self, key: Key) -> bool {

@@ -36,12 +36,12 @@ mod tests {
     fn who_counted_while_it_caught_up_and_counts_no_more_is_like_the_others() {
         let told = |before, count, zxid| Some(Mismatches::told(before, count, Zxid(zxid)));
         let first = told(None, 121, 0x1_0000_0010);
-        assert!(!first.unwrap().differ, "that may be long ago");
+        assert!(!first.unwrap().differ, "the first count may be old");
         let counts = told(first, 122, 0x1_0000_0011);
         assert!(counts.unwrap().differ);
-        assert!(told(counts, 122, 0x1_0000_0011).unwrap().differ, "nothing has passed that would tell");
-        assert!(told(counts, 122, 0x2_0000_0000).unwrap().differ, "an election is no transaction");
+        assert!(told(counts, 122, 0x1_0000_0011).unwrap().differ, "no transaction since the mismatch");
+        assert!(told(counts, 122, 0x2_0000_0000).unwrap().differ, "an election is not a transaction");
         assert!(!told(counts, 122, 0x1_0000_0012).unwrap().differ);
-        assert!(!told(counts, 3, 0x2_0000_0001).unwrap().differ, "its server has started anew");
+        assert!(!told(counts, 3, 0x2_0000_0001).unwrap().differ, "the server restarted");
     }
 }

@@ -117,7 +117,7 @@ mod tests {
         let kept = Mounts { next: Some(vec![mount("/elsewhere", claim())]), ..mounts(vec![mount("/data", claim())]) };
         assert_eq!(kept.storage(Some(&Directories::one("/data"))).lasts(), None);
         let moved = Mounts { next: Some(vec![mount("/data", claim())]), ..mounts(vec![mount("/data", Place::Pod)]) };
-        assert_eq!(moved.storage(Some(&Directories::one("/data"))).lasts(), Some(false), "a new template does not move the data of before");
+        assert_eq!(moved.storage(Some(&Directories::one("/data"))).lasts(), Some(false), "a new template does not move existing data");
     }
 
     #[test]
@@ -125,6 +125,6 @@ mod tests {
         assert_eq!(mounts(vec![mount("/data", Place::Pod)]).storage(None).lasts(), Some(false));
         assert_eq!(mounts(vec![]).storage(None).lasts(), Some(false));
         assert_eq!(mounts(vec![mount("/data", claim())]).storage(None).lasts(), None);
-        assert_eq!(Mounts::default().storage(None).lasts(), None, "what is not seen is not known");
+        assert_eq!(Mounts::default().storage(None).lasts(), None, "no mounts were observed");
     }
 }

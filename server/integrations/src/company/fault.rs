@@ -8,7 +8,7 @@ use openidconnect::{
 
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
-    #[error("no answer: {0}")]
+    #[error("no response: {0}")]
     Silent(String),
     /// The response is invalid, usually because of a wrong URL or an unknown client.
     #[error("{0}")]
@@ -17,7 +17,7 @@ pub enum Fault {
     #[error("refused: {0}")]
     Refused(String),
     /// A renewal failed with an error that may be specific to this user, or may be transient.
-    #[error("fails: {0}")]
+    #[error("renewal failed: {0}")]
     Failing(String),
     /// A renewal gave new tokens, but no user info.
     #[error("{cause}")]
@@ -27,7 +27,7 @@ pub enum Fault {
         cause: String,
     },
     /// The sign-in wasn't started in this browser or has expired, or the session has no usable refresh token.
-    #[error("this browser began no sign-in, or too long ago")]
+    #[error("the sign-in has expired or was not started in this browser")]
     Forgotten,
 }
 

@@ -57,7 +57,7 @@ impl Company {
                 Ok(more) => claims = more.into_iter().chain(claims).collect(),
                 // A failed user info request must not remove the groups during a renewal.
                 Err(fault) if lacks_groups && nonce.is_none() => return Err(self.without_user_info(&fault, answer, token.to_string())),
-                Err(fault) => warn!("could not ask the company's sign-in for user info: {fault}"),
+                Err(fault) => warn!("could not fetch user info from the OIDC provider: {fault}"),
             }
         }
         Ok(self.arrived(&subject, claims, answer, token.to_string()))
@@ -107,7 +107,9 @@ impl Company {
         let is_issued_to_us = written(token).get("azp").is_some_and(|party| *party == *self.config.client_id);
         let verifier = client.id_token_verifier().set_time_fn(move || now).set_other_audience_verifier_fn(move |_| is_issued_to_us);
         let is_asked = |brought: Option<&Nonce>| match nonce {
-            Some(nonce) if brought.is_none_or(|brought| brought.secret() != nonce) => Err("it answers another request".to_owned()),
+            Some(nonce) if brought.is_none_or(|brought| brought.secret() != nonce) => {
+                Err("the token belongs to another request".to_owned())
+            }
             _ => Ok(()),
         };
         Ok(token.claims(&verifier, is_asked)?.subject().clone())
@@ -258,7 +260,7 @@ mod tests {
     fn clocks_may_differ_by_a_minute_and_nothing_else_may() {
         let (company, client) = company();
         let says = |token: &CoreIdToken, nonce| company.verified(&client, token, Some(nonce)).map(|subject| subject.to_string());
-        assert_eq!(says(&token(30, "menagerie", "now"), "asked").unwrap(), "mei", "their clock is behind ours");
+        assert_eq!(says(&token(30, "menagerie", "now"), "asked").unwrap(), "mei", "the provider's clock is behind");
         assert!(matches!(says(&token(90, "menagerie", "now"), "asked"), Err(ClaimsVerificationError::Expired(_))));
         assert!(matches!(says(&token(-60, "menagerie", "now"), "another"), Err(ClaimsVerificationError::InvalidNonce(_))));
         assert!(matches!(says(&token(-60, "somebody", "now"), "asked"), Err(ClaimsVerificationError::InvalidAudience(_))));

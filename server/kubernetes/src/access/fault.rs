@@ -21,7 +21,7 @@ pub(super) fn of_kubeconfig(error: &KubeconfigError) -> NoAccess {
         | KubeconfigError::LoadClientKey(LoadDataError::ReadFile(_, path)) => NoAccess::File(path.display().to_string()),
         KubeconfigError::Parse(error) => {
             let line = error.location().map(|location| format!(" (line {})", location.line())).unwrap_or_default();
-            NoAccess::Unusable(format!("the kubeconfig is no valid one{line}"))
+            NoAccess::Unusable(format!("the kubeconfig is invalid{line}"))
         }
         error => NoAccess::Unusable(error.to_string()),
     }
@@ -29,7 +29,7 @@ pub(super) fn of_kubeconfig(error: &KubeconfigError) -> NoAccess {
 
 pub(super) fn of_pod(error: &InClusterError) -> NoAccess {
     NoAccess::Unusable(match error {
-        InClusterError::ReadEnvironmentVariable(_) => "the configuration names no kubeconfig, and the panel is no pod".into(),
+        InClusterError::ReadEnvironmentVariable(_) => "the configuration names no kubeconfig, and Menagerie is not running in a pod".into(),
         error => error.to_string(),
     })
 }
@@ -40,7 +40,7 @@ pub(super) fn of_client(error: &Error, program: Option<&str>) -> NoAccess {
         Error::InferKubeconfig(error) => of_kubeconfig(error),
         // The proxy URL may contain a password.
         Error::ProxyProtocolUnsupported { .. } | Error::ProxyProtocolDisabled { .. } => {
-            NoAccess::Unusable("the proxy is of a kind that the panel does not know".into())
+            NoAccess::Unusable("the proxy protocol is not supported".into())
         }
         error => NoAccess::Unusable(error.to_string()),
     }
@@ -53,7 +53,7 @@ pub(super) fn of_sign_in(error: &AuthError, program: Option<&str>) -> NoAccess {
         AuthError::AuthExecStart(error) if error.kind() == io::ErrorKind::NotFound => ended(ProgramEnd::Missing),
         AuthError::AuthExecRun { out, .. } => {
             let complaint: String = String::from_utf8_lossy(&out.stderr).trim().chars().take(LONGEST_COMPLAINT).collect();
-            warn!(program, complaint, "the program that signs in failed");
+            warn!(program, complaint, "the exec credential plugin failed");
             ended(ProgramEnd::Failed(out.status.code()))
         }
         AuthError::AuthExecParse(_) | AuthError::ExecPluginFailed | AuthError::UnrefreshableTokenResponse => ended(ProgramEnd::Mute),

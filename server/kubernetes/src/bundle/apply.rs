@@ -151,5 +151,8 @@ fn refuse_others(part: &Part, there: &ObjectMeta) -> Result<(), WriteError> {
     if mark::is_ours(there) && instance(there) == wanted && there.deletion_timestamp.is_none() {
         return Ok(());
     }
-    Err(WriteError::Conflict { object: part.object(), message: "somebody else made it, or it is being deleted".into() })
+    Err(WriteError::Conflict {
+        object: part.object(),
+        message: "it was not created by Menagerie for this ensemble, or is being deleted".into(),
+    })
 }

@@ -100,7 +100,7 @@ fn an_ensemble_of_every_bundle_so_far_is_ours() {
         meta
     };
     assert_eq!(["1", "2", "3"].map(|version| mark::is_ours(&meta(version))), [true, true, false]);
-    assert!(mark::is_ours(&stateful_set().metadata), "the newest one is among them");
+    assert!(mark::is_ours(&stateful_set().metadata), "the current version is recognised");
 }
 
 #[test]
@@ -168,12 +168,12 @@ fn what_becomes_of_the_data_is_told_to_whoever_runs_the_ensemble() {
     };
     let own = |volumes| told(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy");
     assert_eq!(own(Volumes::Retain), Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"})));
-    assert_eq!(own(Volumes::Delete), Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})), "a change of size keeps every volume");
+    assert_eq!(own(Volumes::Delete), Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})), "scaling keeps every volume");
     let pravega = |volumes, path: &str| told(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path);
     assert_eq!(pravega(Volumes::Delete, "/spec/persistence/reclaimPolicy"), Some(json!("Delete")));
     assert_eq!(pravega(Volumes::Ephemeral, "/spec/storageType"), Some(json!("ephemeral")));
     assert_eq!(pravega(Volumes::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"), Some(json!("1Gi")));
-    assert_eq!(pravega(Volumes::Ephemeral, "/spec/persistence"), None, "of both the operator would take the volumes");
+    assert_eq!(pravega(Volumes::Ephemeral, "/spec/persistence"), None, "the operator prefers persistence if both are set");
     let platform = |volumes| told(CreateSpec { volumes, ..of_opensaola() }, "/spec/parameters/persistence/reclaimPolicy");
     assert_eq!([Volumes::Retain, Volumes::Delete].map(platform), [Some(json!("Retain")), Some(json!("Delete"))]);
 }
@@ -234,7 +234,7 @@ fn what_was_wished_of_the_pods_stands_where_whoever_runs_it_reads_it() {
     let own = object(DriverKind::StatefulSet)["spec"].take();
     let (template, pod) = (&own["template"], &own["template"]["spec"]);
     assert_eq!((&pod["nodeSelector"], &template["metadata"]["labels"]["team"]), (&json!({"disk": "ssd"}), &json!("orders")));
-    assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "what was there stays");
+    assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "existing labels are kept");
     let apart = &pod["affinity"]["podAntiAffinity"];
     assert_eq!((apart.as_object().unwrap().len(), &apart[required][0]["topologyKey"]), (1, &json!("kubernetes.io/hostname")));
     assert_eq!(pod["containers"][0]["name"], json!("zookeeper"));

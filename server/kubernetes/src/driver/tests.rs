@@ -101,7 +101,7 @@ fn with_on_delete_pods_of_an_older_template_wait_and_nothing_rolls_out() {
     let of_a_template = seen_so.members.iter().filter(|m| m.facts.as_ref().is_some_and(|facts| facts.revision.is_some())).count();
     assert_eq!((seen_so.rolling_out, usize::from(seen_so.outdated)), (false, of_a_template));
     assert!(of_a_template > 0);
-    assert_eq!(seen(&plain()).unwrap().outdated, 0, "what Kubernetes rolls out by itself does not wait");
+    assert_eq!(seen(&plain()).unwrap().outdated, 0, "pods in a rolling update don't count as outdated");
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn a_pod_that_nobody_schedules_or_mounts_for_tells_why() {
         at,
     };
     assert_eq!(with(creating.clone(), vec![event("FailedMount", at(5_000))]), ("FailedMount".into(), "no such volume".into()));
-    assert_eq!(with(creating, vec![event("FailedMount", at(-5_000))]).0, "", "an event of the pod before says nothing of this one");
+    assert_eq!(with(creating, vec![event("FailedMount", at(-5_000))]).0, "", "events of the previous pod are ignored");
 }
 
 #[test]
@@ -193,8 +193,8 @@ fn what_each_pod_asks_of_a_node_is_read_from_the_template() {
     let asks = seen(&plain()).unwrap().asks;
     let tolerations: Vec<String> = asks.tolerations.iter().map(ToString::to_string).collect();
     assert_eq!((asks.selector["disk"].as_str(), tolerations.join(", ").as_str()), ("ssd", "dedicated=zk:NoSchedule, *:NoExecute for 60s"));
-    assert_eq!((asks.cpu.as_deref(), asks.memory.as_deref()), (Some("250m"), Some("1Gi")), "a limit is requested where nothing else is");
-    assert_eq!(asks.anti_affinity, Some(AntiAffinity::RequiredHostname), "the other term is about others");
+    assert_eq!((asks.cpu.as_deref(), asks.memory.as_deref()), (Some("250m"), Some("1Gi")), "the request defaults to the limit");
+    assert_eq!(asks.anti_affinity, Some(AntiAffinity::RequiredHostname), "the other term selects other pods");
 }
 
 fn spare(seen: &ObservedEnsemble) -> Vec<&str> {

@@ -57,6 +57,6 @@ impl Given {
 }
 
 async fn heard<T>(asked: impl Future<Output = kube::Result<T>>) -> Option<T> {
-    let answer = write::within("what the panel may do".into(), asked).await;
-    answer.inspect_err(|error| debug!(error = %error, "could not ask what the panel may do")).ok()
+    let answer = write::within("Menagerie's permissions".into(), asked).await;
+    answer.inspect_err(|error| debug!(error = %error, "could not check Kubernetes permissions")).ok()
 }

@@ -118,8 +118,11 @@ mod tests {
         let told =
             |env: Value| watches(&json!({"deployment": {"spec": {"template": {"spec": {"containers": [{"name": "x", "env": env}]}}}}}));
         assert_eq!(told(json!([{"name": "TZ", "value": "UTC"}, {"name": "WATCH_NAMESPACE", "value": "orders, shop"}])), ["orders", "shop"]);
-        assert!(told(json!([{"name": "WATCH_NAMESPACE", "value": "orders,"}])).is_empty(), "as operators read it");
-        assert!(told(json!([{"name": "WATCH_NAMESPACE", "value": ""}])).is_empty() && watches(&json!({})).is_empty(), "all of them");
+        assert!(
+            told(json!([{"name": "WATCH_NAMESPACE", "value": "orders,"}])).is_empty(),
+            "operators read an empty entry as all namespaces"
+        );
+        assert!(told(json!([{"name": "WATCH_NAMESPACE", "value": ""}])).is_empty() && watches(&json!({})).is_empty(), "all namespaces");
     }
 
     #[test]

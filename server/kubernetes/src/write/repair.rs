@@ -102,7 +102,7 @@ mod tests {
         assert_eq!(patch["status"]["targetVersion"], Value::Null);
         let after = &patch["status"]["conditions"];
         assert!(!hangs(after));
-        assert_eq!((after[0].clone(), after.as_array().unwrap().len()), (conditions[0].clone(), 3), "PodsReady is the operator's to say");
+        assert_eq!((after[0].clone(), after.as_array().unwrap().len()), (conditions[0].clone(), 3), "PodsReady is left to the operator");
         assert_eq!((&after[2]["type"], &after[2]["status"], after[2].get("reason")), (&json!("Error"), &json!("False"), None));
     }
 }

@@ -48,8 +48,7 @@ impl Cluster {
         let found = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::Gone { object: title.clone() })?;
         let earlier = found.all.iter().find(|earlier| name(earlier) == Some(revision));
         let data = earlier.and_then(|earlier| earlier.data.as_ref()).map(|data| data.0.clone());
-        let gone =
-            || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} is not kept any more") };
+        let gone = || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} no longer exists") };
         let patch = written_back(data.ok_or_else(gone)?, seen);
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
@@ -154,7 +153,7 @@ mod tests {
         assert_eq!(patch["spec"], kept("registry:5000/zookeeper:3.8.4", "256")["spec"]);
         assert_eq!(patch["metadata"], json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.8.4"}}));
         let by_digest = written_back(kept("zookeeper@sha256:00", "256"), "7");
-        assert_eq!(by_digest["metadata"], json!({"resourceVersion": "7"}), "what is no version is no label");
+        assert_eq!(by_digest["metadata"], json!({"resourceVersion": "7"}), "a digest gives no version label");
     }
 
     #[test]

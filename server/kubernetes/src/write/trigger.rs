@@ -150,7 +150,7 @@ impl Cluster {
         let object = format!("MiddlewareAction {name}");
         // OpenSaola passes the name to a shell.
         if !is_plain(middleware) {
-            let message = format!("“{middleware}” is not a name that may be handed on");
+            let message = format!("“{middleware}” is not a safe name to pass to OpenSaola");
             return Err(WriteError::Refused { object, message });
         }
         let resource = ApiResource::erase::<Custom<MiddlewareAction>>(&());

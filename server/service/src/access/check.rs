@@ -72,7 +72,7 @@ pub fn password(typed: &str) -> Result<()> {
 
 /// Parses an ID from a URL. A malformed ID gives the same error as an unknown one.
 pub(super) fn id(text: &str, missing: menagerie_model::error::AppError) -> Result<Uuid> {
-    Uuid::parse_str(text).map_err(|_| Error::new(missing, "could not read an id"))
+    Uuid::parse_str(text).map_err(|_| Error::new(missing, "could not parse an ID"))
 }
 
 pub fn not_offered(field: Field, typed: &str) -> Error {

@@ -35,7 +35,7 @@ impl Accounts {
     }
 
     fn provider(&self) -> Result<&Company> {
-        self.company().ok_or_else(|| Error::new(AppError::NoPage, "could not use a company's sign-in: none is configured"))
+        self.company().ok_or_else(|| Error::new(AppError::NoPage, "could not use OIDC: no provider is configured"))
     }
 
     /// Starts a sign-in. Returns the provider's URL and the cookie that the browser holds until the callback.
@@ -52,7 +52,7 @@ impl Accounts {
         let known = self.store.enter_by_company(&who, &intent).await?;
         if known.is_disabled {
             self.store.record_refused(&intent, AppError::AccountDisabled.key()).await?;
-            return Err(Error::new(AppError::AccountDisabled, "could not let somebody in: the account is disabled"));
+            return Err(Error::new(AppError::AccountDisabled, "could not sign in: the account is disabled"));
         }
         // Apply a new user's group roles immediately.
         let _ = self.refresh().await;
@@ -87,11 +87,11 @@ impl Accounts {
                     self.ended(&session, &said).await?;
                 }
                 Err(Fault::NoUserInfo { kept, cause }) => {
-                    warn!("could not ask the company's sign-in for user info: {cause}");
+                    warn!("could not fetch user info from the OIDC provider: {cause}");
                     self.store.replace_company_tokens(&session.key, &kept).await?;
                 }
-                Err(Fault::Forgotten) => self.ended(&session, "it was kept with another secret of the client").await?,
-                Err(fault) => warn!("could not ask the company's sign-in about a session: {fault}"),
+                Err(Fault::Forgotten) => self.ended(&session, "it was encrypted with a different client secret").await?,
+                Err(fault) => warn!("could not renew a session at the OIDC provider: {fault}"),
             }
         }
         Ok(())
@@ -100,7 +100,7 @@ impl Accounts {
     async fn renewed(&self, session: &CompanySession, arrived: Arrived) -> Result<()> {
         let (who, kept, _) = identity(arrived);
         if who.subject != session.subject {
-            return self.ended(session, "the provider answers for somebody else").await;
+            return self.ended(session, "the provider returned a different subject").await;
         }
         Ok(self.store.renewed_company_session(&session.key, &who, &kept, self.clock.now(), self.next_renewal()).await?)
     }
@@ -132,5 +132,5 @@ fn failed(fault: Fault) -> Error {
         Fault::Forgotten => AppError::SignInForgotten,
         Fault::Silent(_) | Fault::Unreadable(_) | Fault::Failing(_) | Fault::NoUserInfo { .. } => AppError::CompanyFails,
     };
-    Error::new(kind, "could not sign somebody in by the company's sign-in").because(fault)
+    Error::new(kind, "could not sign in through OIDC").because(fault)
 }

@@ -50,14 +50,14 @@ impl Passwords {
     async fn in_turn<T: Send + 'static>(&self, work: impl FnOnce() -> Result<T> + Send + 'static) -> Result<T> {
         let Ok(Ok(turn)) = timeout(TURN, self.turns.clone().acquire_owned()).await else {
             let wait_s = TURN.as_secs() as u32;
-            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not compare a password: too many wait for their turn"));
+            return Err(Error::new(AppError::SignInSlowed { wait_s }, "could not verify a password: too many requests are queued"));
         };
         let done = spawn_blocking(move || {
             let answer = work();
             drop(turn);
             answer
         });
-        done.await.map_err(|error| Error::internal("could not compare a password").because(error))?
+        done.await.map_err(|error| Error::internal("could not verify a password").because(error))?
     }
 }
 

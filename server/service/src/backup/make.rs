@@ -76,9 +76,9 @@ impl Services {
         let backup = Backup { state: state_after(&written), ..packing.backup };
         self.store.note_backup(claim, self.clock.now(), &backup).await?;
         if let Some(error) = backup.state.why() {
-            warn!(ensemble = %claim.name, error, "could not make a backup");
+            warn!(ensemble = %claim.name, error, "could not create a backup");
         } else {
-            info!(ensemble = %claim.name, znodes = backup.znodes, bytes = backup.bytes, denied = backup.denied, "made a backup");
+            info!(ensemble = %claim.name, znodes = backup.znodes, bytes = backup.bytes, denied = backup.denied, "created a backup");
             if let Err(error) = self.remove_old_backups(&claim.name).await {
                 warn!(ensemble = %claim.name, error = error.chain(), "could not remove old backups");
             }
@@ -174,7 +174,7 @@ impl Packing<'_> {
         if self.signed.elapsed() > SIGN {
             // A brief database outage doesn't abort the backup.
             if !self.services.store.note_backup(self.claim, self.services.clock.now(), &self.backup).await.unwrap_or(true) {
-                return Err(io::Error::other("it was taken for interrupted"));
+                return Err(io::Error::other("it was marked as interrupted"));
             }
             self.signed = Instant::now();
         }

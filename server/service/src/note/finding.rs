@@ -42,7 +42,7 @@ impl Services {
         let status = self.status_of(name)?;
         let has = status.findings.iter().any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
         if !has {
-            return Err(unknown(&form.kind, "It is no finding of this ensemble that can be accepted."));
+            return Err(unknown(&form.kind, "This ensemble has no such finding that can be accepted."));
         }
         let (reason, days) = (checked(&form.reason)?, days(&form.days)?);
         let now = self.clock.now();

@@ -78,7 +78,7 @@ fn busy(name: &EnsembleName, operation: OperationId) -> Error {
 }
 
 fn outdated(name: &EnsembleName) -> Error {
-    Error::new(AppError::PlanOutdated, format!("could not confirm a plan for ensemble `{name}`: something that matters changed since"))
+    Error::new(AppError::PlanOutdated, format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"))
 }
 
 pub(crate) fn invalid(field: Field, fault: FieldFault) -> Error {

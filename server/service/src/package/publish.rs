@@ -79,7 +79,7 @@ impl Services {
         }
         let replaces = checked.check.replaces.as_ref().map_or("", |replaced| replaced.name.as_str());
         if seen.is_some_and(|seen| seen != replaces) {
-            return Err(Error::new(AppError::PlanOutdated, "could not publish a package: another one is enabled than was seen"));
+            return Err(Error::new(AppError::PlanOutdated, "could not publish a package: the enabled package has changed"));
         }
         Ok((cluster, checked))
     }
@@ -110,7 +110,7 @@ fn exists(name: &str) -> PackageFault {
 }
 
 fn unclean(faults: Vec<PackageFault>) -> Error {
-    Error::new(AppError::PackageFaults { faults }, "could not publish a package: its check found faults")
+    Error::new(AppError::PackageFaults { faults }, "could not publish a package: its check found errors")
 }
 
 /// Maps the error of a create request, where a conflict can only mean that the name is taken.

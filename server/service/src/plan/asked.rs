@@ -112,7 +112,7 @@ fn told<T>(name: &EnsembleName, answer: Result<T, WriteError>) -> Result<Option<
     match answer {
         Ok(told) => Ok(Some(told)),
         Err(error) if error.is_silent() => {
-            let what = format!("could not ask what ensemble `{name}` was before");
+            let what = format!("could not read the previous state of ensemble `{name}`");
             Err(Error::new(AppError::ClusterSilent { cluster: name.cluster.clone() }, what).because(error))
         }
         Err(_) => Ok(None),

@@ -214,7 +214,10 @@ fn sides(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, Ensemb
             Ok(Scope::Ensemble(with)) => with,
             _ => {
                 let why = "It is not `cluster/namespace/name`.".into();
-                return Err(Error::new(AppError::BadParameter { name: "with".into(), why }, "could not read the other ensemble"));
+                return Err(Error::new(
+                    AppError::BadParameter { name: "with".into(), why },
+                    "could not parse the name of the target ensemble",
+                ));
             }
         },
     };

@@ -17,9 +17,9 @@ pub enum Trouble {
     Session(#[from] NoSession),
     #[error(transparent)]
     Read(#[from] ReadError),
-    #[error("the ACL of a znode below refuses")]
+    #[error("the ACL of a descendant znode denies access")]
     Denied(ZnodePath),
-    #[error("the znode cannot be changed so")]
+    #[error("this change to the znode is blocked")]
     Blocked(ZnodePath, ZnodeObstacle),
     #[error("writing {path} takes {bytes} bytes, more than the ensemble's jute.maxbuffer allows")]
     TooLarge { path: ZnodePath, bytes: u64 },

@@ -58,18 +58,18 @@ fn said(alerts: &[Alert]) -> String {
 #[test]
 fn one_trouble_is_told_once_by_its_worst_rule_and_its_end_once() {
     let (mut night, whole, hurt, lost) = (Night::default(), three().status(), three().down(3).status(), three().down(3).down(1).status());
-    assert_eq!(night.told(50, &hurt), "", "a pod that comes back in time wakes nobody");
+    assert_eq!(night.told(50, &hurt), "", "a short outage must not alert");
     assert_eq!(night.told(1, &whole) + &night.told(60, &hurt), "");
     assert_eq!(night.told(1, &hurt), "+at_risk");
     assert_eq!(night.told(3_600, &hurt), "");
     assert_eq!(night.told(16, &lost), "+no_quorum");
     assert_eq!(night.told(16, &hurt), "-no_quorum");
-    assert_eq!(night.told(50, &whole) + &night.told(5, &hurt) + &night.told(60, &whole), "", "it is not over while it comes back");
+    assert_eq!(night.told(50, &whole) + &night.told(5, &hurt) + &night.told(60, &whole), "", "a flapping alert must not resolve");
     assert_eq!(night.told(1, &whole), "-at_risk");
     assert_eq!(night.told(3_600, &whole), "");
     let both = night.tracker.changed();
     night.tracker.adopt(&[]);
-    assert_eq!(night.tracker.alerts().count(), 2, "they wait for Postgres");
+    assert_eq!(night.tracker.alerts().count(), 2, "alerts must be retained until stored");
     night.tracker.stored(&both);
     night.tracker.adopt(&[]);
     assert!(night.tracker.subjects().is_empty());
@@ -159,7 +159,7 @@ fn a_receiver_hears_what_is_so_once_it_may_and_the_end_of_what_may_have_reached_
 
     let mut successor = Night::default();
     successor.tracker.adopt(&night.tracker.changed());
-    assert_eq!(said(&successor.tracker.due("slow", |_| true, |_| true)), "+at_risk", "it never answered");
+    assert_eq!(said(&successor.tracker.due("slow", |_| true, |_| true)), "+at_risk", "an unconfirmed alert must be due again");
     assert_eq!(successor.told(600, &hurt), "+at_risk");
     successor.pass(61, &whole);
     assert_eq!(["muted", "asleep", "slow"].map(|name| said(&successor.tracker.due(name, |_| true, |_| true))), ["", "", "-at_risk"]);

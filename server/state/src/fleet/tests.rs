@@ -133,9 +133,9 @@ fn what_is_done_on_purpose_is_counted_as_changing_and_under_no_alarm() {
     let page = shown(all(), FleetQuery::default());
     assert_eq!(names(&page), ["lost", "new", "well"]);
     assert_eq!((page.tally.of(Health::NoQuorum), page.tally.changing, page.tally.underway()), (1, 1, 1));
-    assert_eq!(names(&shown(all(), asked(|query| query.health = "no_quorum".into()))), ["lost"], "as many as its tile counts");
+    assert_eq!(names(&shown(all(), asked(|query| query.health = "no_quorum".into()))), ["lost"], "the rows match the tile's count");
     assert_eq!(names(&shown(all(), asked(|query| query.operation = "running".into()))), ["new"]);
     let all: Vec<_> = all().into_iter().map(|status| Arc::new(status.status())).collect();
     let query = asked(|query| query.health = "no_quorum".into());
-    assert_eq!(after(all.iter(), &query, None, None, 9).1, 2, "REST keeps its word");
+    assert_eq!(after(all.iter(), &query, None, None, 9).1, 2, "REST filters by health alone");
 }

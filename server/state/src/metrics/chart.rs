@@ -109,5 +109,5 @@ fn the_charts_rules_and_dashboard_are_made_from_the_rules() {
     serde_json::from_str::<Value>(&dashboard()).unwrap();
     let stale: Vec<_> =
         [("rules.yaml", rules()), ("dashboard.json", dashboard())].into_iter().filter(is_stale).map(|(name, _)| name).collect();
-    assert!(stale.is_empty(), "{stale:?} were stale and have been written anew: commit them");
+    assert!(stale.is_empty(), "{stale:?} were stale and have been regenerated: commit them");
 }

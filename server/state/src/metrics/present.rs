@@ -46,17 +46,17 @@ pub(super) struct Present {
 
 impl Present {
     pub(super) fn register(&self, registry: &mut Registry) {
-        registry.register("ensemble_verdict", "1 for the health that an ensemble has now.", self.verdict.clone());
-        let explained = "1 while an ensemble does not serve as it should because of what is done on purpose.";
+        registry.register("ensemble_verdict", "1 for an ensemble's current health.", self.verdict.clone());
+        let explained = "1 while an ensemble is unhealthy because of an intended change.";
         registry.register("ensemble_underway", explained, self.underway.clone());
-        registry.register("cluster_ready", "1 once a cluster's objects were read whole.", self.ready.clone());
-        registry.register("cluster_silent", "1 while a cluster's API server does not answer.", self.silent.clone());
-        registry.register("cluster_forbidden", "1 for what Kubernetes does not let the panel read.", self.forbidden.clone());
-        registry.register("operations_open", "Operations that have not ended, of all replicas.", self.open.clone());
+        registry.register("cluster_ready", "1 once a cluster's objects have been fully listed.", self.ready.clone());
+        registry.register("cluster_silent", "1 while a cluster's API server is unreachable.", self.silent.clone());
+        registry.register("cluster_forbidden", "1 for each Kubernetes read permission that Menagerie lacks.", self.forbidden.clone());
+        registry.register("operations_open", "Open operations across all replicas.", self.open.clone());
         let begun = "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete.";
         registry.register("ensemble_backup_timestamp_seconds", begun, self.backed_up.clone());
-        registry.register("ensemble_backup_complete", "0 if ACLs kept something out of the last backup.", self.backup_complete.clone());
-        registry.register("can_record", "1 while Postgres answers; without it nothing is begun.", self.can_record.clone());
+        registry.register("ensemble_backup_complete", "0 if ACLs excluded znodes from the last backup.", self.backup_complete.clone());
+        registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
         registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
     }
 

@@ -106,7 +106,7 @@ fn an_ensemble_has_one_verdict_and_one_that_is_gone_has_none() {
     assert!(metrics.exposition(&now, AT).contains("menagerie_ensemble_underway{"));
     now.statuses = vec![orders(Health::Serves, None)];
     let later = metrics.exposition(&now, AT);
-    assert!(!later.contains("menagerie_ensemble_underway{"), "it would keep an alert silent");
+    assert!(!later.contains("menagerie_ensemble_underway{"), "a stale series would suppress alerts");
     assert!(later.contains(r#"health="serves""#) && !later.contains(r#"health="at_risk""#));
     now.statuses.clear();
     assert!(!metrics.exposition(&now, AT).contains("menagerie_ensemble_verdict"));

@@ -34,9 +34,9 @@ fn the_verdict_follows_the_arithmetic_of_the_quorum() {
         ("both of two", ensemble("o").voters(2).leader(1), Health::Serves, Some(0)),
         ("one of two", ensemble("o").voters(2).leader(1).down(2), Health::NoQuorum, None),
         ("scaled to zero", three().stopped(), Health::Stopped, Some(1)),
-        ("nobody can be asked", three().unreachable(1).unreachable(2).unreachable(3), Health::Unknown, None),
-        ("the majority cannot be asked", three().unreachable(1).unreachable(3), Health::Unknown, None),
-        ("one cannot be asked, two serve", three().unreachable(1), Health::AtRisk, Some(0)),
+        ("all are unreachable", three().unreachable(1).unreachable(2).unreachable(3), Health::Unknown, None),
+        ("the majority is unreachable", three().unreachable(1).unreachable(3), Health::Unknown, None),
+        ("one is unreachable, two serve", three().unreachable(1), Health::AtRisk, Some(0)),
         ("all look for a leader", three().not_serving(1).not_serving(2).not_serving(3), Health::NoQuorum, None),
     ];
     for (what, example, health, survives) in cases {
@@ -108,7 +108,7 @@ fn polls_that_are_late_raise_no_alarm() {
     let missed = late.answers(3, Answer::Silent);
     assert_eq!(missed.status().health, Health::Serves);
     assert_eq!(states(&missed.answers(3, Answer::Silent))[2], MemberState::Unknown);
-    assert_eq!(states(&three().refusing(3).later(45_000))[2], MemberState::Unknown, "it never serves by an answer that it took back");
+    assert_eq!(states(&three().refusing(3).later(45_000))[2], MemberState::Unknown, "a superseded response must not count as serving");
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn two_leaders_are_two_only_when_the_older_repeats_itself() {
 #[test]
 fn a_wiped_member_at_the_leaders_zxid_is_found() {
     let wiped = three().srvr(3, |srvr| srvr.znodes = 5);
-    assert_eq!(wiped.status().health, Health::Serves, "one answer may be torn");
+    assert_eq!(wiped.status().health, Health::Serves, "a single response may be inconsistent");
     let status = wiped.stood(3, 2_000, ZXID).stood(2, 2_000, ZXID).status();
     assert_eq!(status.health, Health::AtRisk);
     assert_eq!(status.findings[0], Finding::ZnodeCountDiffers { myid: 3, znodes: 5, leader_znodes: 400 });
@@ -246,7 +246,7 @@ fn a_release_that_loses_data_is_named_and_one_that_is_supported_is_not() {
     assert_eq!(on("3.9.4"), [vulnerable("3.9.4")]);
     assert_eq!(on("3.9.7"), []);
     let ended = |version: &str| Finding::ReleaseEnded { version: version.into(), is_packaged: false };
-    assert_eq!(on("3.7.2"), [flawed("3.7.2"), ended("3.7.2")], "what loses data weighs more");
+    assert_eq!(on("3.7.2"), [flawed("3.7.2"), ended("3.7.2")], "data loss is listed first");
     assert_eq!(on("3.6.3"), [ended("3.6.3")]);
 }
 
@@ -302,7 +302,7 @@ fn before_anyone_answers_the_images_tag_is_the_version() {
 fn a_member_that_tries_to_join_again_and_again_is_lost_since_it_last_served() {
     let others = |example: Example| example.leader(2).says(1, Mode::Follower);
     let refused = others(others(three().later(1_000)).not_serving(3).later(2_000)).refusing(3);
-    assert_eq!(refused.status().members[2].state, MemberState::NotServing, "a port that is closed between two tries");
+    assert_eq!(refused.status().members[2].state, MemberState::NotServing, "the port is closed between attempts");
     assert!(matches!(refused.status().findings[..], [Finding::MemberNotServing { myid: 3, .. }]));
 
     let fell_at = refused.status().members[2].since;
@@ -334,19 +334,19 @@ fn by_the_committed_weights_one_voter_may_be_the_quorum() {
     assert_eq!((whole.health, whole.survives(), whole.decisive()), (Health::Serves, Some(0), vec![1]));
     assert_eq!((whole.quorum.voters, whole.quorum.serving, whole.strip.survives()), (3, 3, Some(0)));
     let alone = dune().leader(1).down(2).down(3).status();
-    assert_eq!((alone.health, alone.survives()), (Health::AtRisk, Some(0)), "one of three, and it serves");
+    assert_eq!((alone.health, alone.survives()), (Health::AtRisk, Some(0)), "one of three voters holds the quorum");
     let without = dune().leader(2).down(1).status();
     assert_eq!(
         (without.health, without.survives(), without.strip.survives()),
         (Health::NoQuorum, None, None),
-        "two of three, and nothing serves"
+        "two of three voters hold no quorum"
     );
 }
 
 #[test]
 fn a_view_that_was_told_after_the_configuration_was_read_counts_more() {
     let grown = ensemble("orders").voters(3).leader(1).configured(&HERE[..3], heavy()).voting_view(&[1, 2, 3, 4]);
-    assert_eq!(grown.clone().status().quorum.voters, 3, "an earlier view does not");
+    assert_eq!(grown.clone().status().quorum.voters, 3, "a view that isn't newer is ignored");
     let told_after = grown.read_before(1).status();
     assert_eq!((told_after.quorum.voters, told_after.weights), (4, None));
 }
@@ -367,8 +367,8 @@ fn a_number_that_somebody_lowered_is_named_and_waiting_is_not_advised() {
     assert_eq!(status.findings, [Finding::VotersUnwanted { voters: 3, wanted: 1, object: "StatefulSet orders".into() }]);
     assert_eq!(status.unwanted(), Some((3, "StatefulSet orders")));
     let by_view = ensemble("orders").voters(1).voting_view(&[1, 2, 3]).not_serving(1).status();
-    assert_eq!(by_view.quorum.voters, 3, "the view outlives the pod that told it");
-    assert_eq!(by_view.unwanted(), None, "a view does not say whose pods they were");
+    assert_eq!(by_view.quorum.voters, 3, "the view outlives the pod that reported it");
+    assert_eq!(by_view.unwanted(), None, "a view doesn't identify the voters' pods");
 }
 
 #[test]
@@ -378,7 +378,7 @@ fn a_member_whose_pod_is_ending_answers_and_does_not_count() {
     assert_eq!((one.members[2].state, one.members[2].cell), (MemberState::Follower, Cell::Syncing));
     assert_eq!((one.quorum.serving, one.strip.quorum().serving, one.health), (2, 2, Health::AtRisk));
     let two = ending(ending(three(), 3), 1).status();
-    assert_eq!((two.quorum.serving, two.health, two.survives()), (1, Health::AtRisk, Some(0)), "it serves yet, and is not called lost");
+    assert_eq!((two.quorum.serving, two.health, two.survives()), (1, Health::AtRisk, Some(0)), "the quorum isn't lost yet");
 }
 
 #[test]
@@ -461,11 +461,11 @@ fn who_stays_out_says_why_in_its_log_and_that_is_said_once() {
     assert_eq!(fault(&full), Some((vec![3], ServerFault::DiskFull { volumes })));
     assert_eq!(full.status().health, Health::AtRisk);
     let again = serve(full.later(5_000)).says(3, Mode::Follower);
-    assert_eq!(again.status().findings, [], "what it said before explains nothing once it serves");
+    assert_eq!(again.status().findings, [], "the old log is ignored once the member is serving");
     assert_eq!(fault(&later.logged(3, LastWords::default())), None);
     let ended =
         serve(three()).refusing(3).pod_is(3, |facts| (facts.ready, facts.exit_code, facts.reason) = (false, Some(3), Some("Error".into())));
-    assert_eq!(fault(&ended), Some((vec![3], ServerFault::DataForbidden)), "a code that no shell has says it without a log");
+    assert_eq!(fault(&ended), Some((vec![3], ServerFault::DataForbidden)), "a ZooKeeper-specific exit code needs no log");
     let unbound = ended.pod_is(3, |facts| facts.exit_code = Some(14));
     assert_eq!(fault(&unbound), None, "a name that doesn't resolve yet gives this code, too");
     let unbound = serve(unbound.later(61_000)).refusing(3);
@@ -543,7 +543,7 @@ fn members_that_count_different_numbers_of_voters_are_named_once_that_lasts() {
         served.mntr(1, size(3), Source::Mntr).mntr(2, size(3), Source::Mntr).mntr(3, size(5), Source::Mntr)
     };
     let first = say(three());
-    assert_eq!(first.status().findings, [], "a change that reaches one after the other");
+    assert_eq!(first.status().findings, [], "a change may still be propagating");
     let later = say(first.later(61_000)).status();
     assert_eq!(later.findings, [Finding::ListsDiffer { counts: vec![(3, vec![1, 2]), (5, vec![3])] }]);
     assert_eq!(later.health, Health::Degraded);

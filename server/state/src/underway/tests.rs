@@ -24,7 +24,7 @@ fn one_member_that_restarts_as_planned_alarms_nobody_and_a_second_one_does() {
     assert_eq!(restarts(&one), Some(Underway::Restarting));
     let mut drawn = one.status();
     super::note(&mut drawn, restarts(&one));
-    assert_eq!((drawn.members[0].cell, drawn.strip.voters.contains(&Cell::Down)), (Cell::Syncing, false), "it comes back");
+    assert_eq!((drawn.members[0].cell, drawn.strip.voters.contains(&Cell::Down)), (Cell::Syncing, false), "the member is shown as syncing");
     let two = one.down(3).later(60_000).says(2, Mode::Leader);
     assert_eq!(restarts(&two), None, "{:?}", two.status().findings);
 }
@@ -53,11 +53,11 @@ fn what_keeps_ending_or_finds_no_node_has_gone_wrong_whatever_runs() {
     let wrong = |phase: &str, reason: &str, restarts| {
         one.clone().pod_is(1, |f| (f.phase, f.reason, f.ready, f.restarts) = (phase.into(), Some(reason.into()), false, restarts))
     };
-    assert_eq!(restarts(&wrong("Running", "Error", 1)), Some(Underway::Restarting), "once may be too early for its name");
+    assert_eq!(restarts(&wrong("Running", "Error", 1)), Some(Underway::Restarting), "the first start may precede DNS");
     assert_eq!(restarts(&wrong("Running", "CrashLoopBackOff", 4)), None);
     assert_eq!(restarts(&wrong("Pending", "Unschedulable", 0)), None);
     assert_eq!(restarts(&wrong("Pending", "ContainerCreating", 0)), Some(Underway::Restarting));
-    assert_eq!(restarts(&three().down(1).silent_cluster()), None, "what a silent cluster does is not known");
+    assert_eq!(restarts(&three().down(1).silent_cluster()), None, "the state of an unreachable cluster is unknown");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn a_rollout_that_somebody_else_began_explains_one_member_for_three_minutes() {
     let one = three().rolling_out().down(3);
     assert_eq!(one.underway(None), Some(Underway::Restarting));
     assert_eq!(one.later(200_000).says(2, Mode::Leader).says(1, Mode::Follower).underway(None), None);
-    assert_eq!(three().underway(Some((A::Restart, S::Running))), None, "who serves needs no reason");
+    assert_eq!(three().underway(Some((A::Restart, S::Running))), None, "a healthy ensemble needs no explanation");
 }
 
 #[test]

@@ -13,7 +13,7 @@ impl Store {
     /// Returns the access revision, which increases with every change to permissions.
     pub async fn access_revision(&self) -> Result<i64> {
         let revision = sqlx::query_scalar!("select revision from access_revision");
-        ask("read the revision of access", revision.fetch_one(&self.pool)).await
+        ask("read the access revision", revision.fetch_one(&self.pool)).await
     }
 
     /// Loads all enabled accounts with their bindings, and all active tokens. The revision is read first, so a concurrent change causes

@@ -10,7 +10,7 @@ use crate::{AuditIntent, Result, Store, audit::append_done, error::ask};
 impl Store {
     /// Applies a change and writes its audit rows. Any outcome other than `Done` rolls back.
     pub async fn change_access(&self, change: &AccessChange, intent: &AuditIntent, now: Timestamp) -> Result<Changed> {
-        ask("change who may do what", async {
+        ask("change access", async {
             let mut tx = self.begin().await?;
             sqlx::query!("lock table access_binding in share row exclusive mode").execute(&mut *tx).await?;
             let mut changed = apply(&mut tx, change, now).await?;

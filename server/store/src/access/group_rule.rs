@@ -26,7 +26,7 @@ impl Store {
              where $1::uuid is null or id = $1 order by lower(group_name), id",
             only,
         );
-        let rows = ask("read the rules for groups", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read the group rules", rows.fetch_all(&self.pool)).await?;
         let read = rows.into_iter().map(|row| {
             let binding = binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(GroupRule {
@@ -50,7 +50,7 @@ impl Store {
             storable(&q.trim().to_lowercase(), 100),
             PAGE,
         );
-        let rows = ask("read who came by the company's sign-in", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read the OIDC users", rows.fetch_all(&self.pool)).await?;
         let matched = rows.first().map_or(0, |row| row.matched as u32);
         let person = |row: serde_json::Value| serde_json::to_string_pretty(&row).unwrap_or_default();
         let people = rows.into_iter().map(|row| CompanyPerson {

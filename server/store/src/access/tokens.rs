@@ -57,7 +57,7 @@ impl Store {
     pub async fn service_accounts(&self) -> Result<Vec<(AccountId, String)>> {
         let rows =
             sqlx::query!("select id, name from account where kind = 'service' and disabled_at is null order by lower(name) limit 500");
-        let rows = ask("read the accounts of programs", rows.fetch_all(&self.pool)).await?;
+        let rows = ask("read the service accounts", rows.fetch_all(&self.pool)).await?;
         Ok(rows.into_iter().map(|row| (AccountId(row.id.to_string()), row.name)).collect())
     }
 
@@ -68,6 +68,6 @@ impl Store {
             at.to_datetime(),
             storable(origin, 100),
         );
-        ask("note a token's use", noted.execute(&self.pool)).await.map(drop)
+        ask("record a token's use", noted.execute(&self.pool)).await.map(drop)
     }
 }

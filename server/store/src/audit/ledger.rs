@@ -20,7 +20,7 @@ const JSON: usize = 200_000;
 impl Store {
     /// Records an action before it runs, and returns the row's number. If this fails, the action must not run.
     pub async fn begin_audit(&self, intent: &AuditIntent) -> Result<i64> {
-        ask("record an action in the audit", async {
+        ask("record an action in the audit log", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             tx.commit().await?;
@@ -31,7 +31,7 @@ impl Store {
 
     /// Records the outcome of the intent with this number. Idempotent: an existing outcome is kept.
     pub async fn complete_audit(&self, intent: i64, outcome: &AuditOutcome) -> Result<()> {
-        ask("record an outcome in the audit", async {
+        ask("record an outcome in the audit log", async {
             let mut tx = self.begin().await?;
             append_outcome(&mut tx, intent, outcome).await?;
             tx.commit().await
@@ -41,7 +41,7 @@ impl Store {
 
     /// Records an action together with its outcome, for refusals and for actions that can't fail midway. Returns the intent's number.
     pub async fn record_audit(&self, intent: &AuditIntent, outcome: &AuditOutcome) -> Result<i64> {
-        ask("record an action and its outcome in the audit", async {
+        ask("record an action and its outcome in the audit log", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             append_outcome(&mut tx, number, outcome).await?;
@@ -126,7 +126,7 @@ async fn append(tx: &mut PgConnection, entry: Entry) -> sqlx::Result<i64> {
     let newest = sqlx::query!("select number, hash from audit_event order by number desc limit 1").fetch_optional(&mut *tx).await?;
     let (last, previous) = newest.map_or((0, BEFORE_FIRST.to_vec()), |row| (row.number, row.hash));
     let number = last + 1;
-    let previous: Hash = previous.try_into().map_err(|_| sqlx::Error::Decode("a hash of another length".into()))?;
+    let previous: Hash = previous.try_into().map_err(|_| sqlx::Error::Decode("invalid hash length".into()))?;
     let hash = entry.hash(number, &previous);
     insert::entry(tx, number, &entry, &previous, &hash).await?;
     Ok(number)

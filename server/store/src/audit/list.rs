@@ -92,7 +92,7 @@ impl Store {
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        ask("read the audit", rows.fetch_all(&self.pool)).await
+        ask("read the audit log", rows.fetch_all(&self.pool)).await
     }
 
     async fn count_audit(&self, f: &Filter, scopes: &ScopeColumns) -> Result<u32> {
@@ -123,7 +123,7 @@ impl Store {
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        Ok(ask("count the audit", count.fetch_one(&self.pool)).await? as u32)
+        Ok(ask("count audit events", count.fetch_one(&self.pool)).await? as u32)
     }
 
     /// Converts a row to an event. An action that this version doesn't know is shown as unreadable, with the rest of its row.
@@ -133,8 +133,8 @@ impl Store {
             (Some(cluster), Some(namespace), Some(name)) => Some(EnsembleName { cluster, namespace, name }),
             _ => None,
         };
-        let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action of the audit", &row.action));
-        let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result of the audit", &row.result));
+        let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an audit action", &row.action));
+        let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("an audit result", &row.result));
         Ok(AuditEvent {
             number: row.number,
             at: row.at.into(),

@@ -69,7 +69,7 @@ impl Store {
             after,
             BATCH,
         );
-        ask("read the audit's chain", rows.fetch_all(&self.pool)).await
+        ask("read the audit chain", rows.fetch_all(&self.pool)).await
     }
 }
 

@@ -50,7 +50,7 @@ impl Store {
             &ends,
             &bytes,
         );
-        ask("keep the numbers of members", rows.execute(&self.pool)).await.map(drop)
+        ask("save member metrics", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Fills an empty series with the stored values for its time range.
@@ -62,7 +62,7 @@ impl Store {
             empty.from.to_datetime(),
             empty.span().end.to_datetime(),
         );
-        Ok(self.merged(name, empty, ask("read the numbers of members", rows.fetch_all(&self.pool)).await?).await.0)
+        Ok(self.merged(name, empty, ask("read member metrics", rows.fetch_all(&self.pool)).await?).await.0)
     }
 
     /// Merges aged rows and deletes history that is over a year old. Both are irreversible, so it uses the earlier of `now` and the
@@ -90,7 +90,7 @@ impl Store {
 
     /// Merges the oldest span that is due. Returns false if there is none, or another replica is merging.
     async fn merge_oldest(&self, merge: &Merge, now: Timestamp) -> Result<bool> {
-        ask("merge the numbers of members", async {
+        ask("merge member metrics", async {
             let mut tx = self.begin().await?;
             let oldest = sqlx::query!(
                 "select ensemble, starts_at from series where (select pg_try_advisory_xact_lock(hashtextextended('series', 1))) and tier = $1 and starts_at < $2

@@ -80,7 +80,7 @@ impl Store {
             &bodies,
             MOST,
         );
-        ask("keep the timeline", rows.execute(&self.pool)).await.map(drop)
+        ask("save the timeline", rows.execute(&self.pool)).await.map(drop)
     }
 
     /// Returns the last state of each ensemble before a time.

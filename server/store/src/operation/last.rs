@@ -16,7 +16,7 @@ impl Store {
             storable(&ensemble.name, 300),
             action.key(),
         );
-        let row = ask("read how an operation went the last time", row.fetch_optional(&self.pool)).await?;
+        let row = ask("read the last successful operation", row.fetch_optional(&self.pool)).await?;
         Ok(row.map(|row| LastTime {
             ended_at: row.ended_at.into(),
             took_s: u32::try_from((row.ended_at - row.started_at).whole_seconds()).unwrap_or_default(),

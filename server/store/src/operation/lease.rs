@@ -121,7 +121,7 @@ impl Store {
             id,
             holder,
         );
-        ask("give an operation back", released.execute(&self.pool)).await.map(drop)
+        ask("release an operation's lease", released.execute(&self.pool)).await.map(drop)
     }
 }
 

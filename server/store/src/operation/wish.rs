@@ -13,7 +13,7 @@ impl Store {
     /// open.
     pub async fn set_wish(&self, id: &OperationId, wish: OperationWish, intent: &AuditIntent) -> Result<Wished> {
         let Some(id) = uuid(id) else { return Ok(Wished::Missing) };
-        ask("record a wish about an operation", async {
+        ask("record a control request for an operation", async {
             let mut tx = self.begin().await?;
             if !write(&mut tx, id, wish).await? {
                 let is_there = sqlx::query!("select id from operation where id = $1", id).fetch_optional(&mut *tx).await?.is_some();

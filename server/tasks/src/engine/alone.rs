@@ -55,7 +55,7 @@ pub(super) async fn leave(run: &Run<'_>) {
     for _ in 0..3 {
         match cluster.leave_hold(&run.name.namespace, &set, &run.id.0).await {
             Ok(_) => return,
-            Err(error) => debug!(operation.id = %run.id, error = %error, "could not leave ensemble `{}` to others", run.name),
+            Err(error) => debug!(operation.id = %run.id, error = %error, "could not release the Lease of ensemble `{}`", run.name),
         }
     }
 }
@@ -72,7 +72,7 @@ pub(super) async fn lost(services: &Services, name: &EnsembleName, id: &Operatio
             Ok(Hand::Ours) => had = true,
             Ok(Hand::Others { .. }) if had => return,
             Ok(_) => {}
-            Err(error) => debug!(operation.id = %id, error = %error, "could not renew the hold on ensemble `{name}`"),
+            Err(error) => debug!(operation.id = %id, error = %error, "could not renew the Lease of ensemble `{name}`"),
         }
     }
 }

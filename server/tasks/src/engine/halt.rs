@@ -30,10 +30,10 @@ impl fmt::Display for Halt {
             Halt::Succeeded => f.write_str("succeeded"),
             Halt::Aborted => f.write_str("was aborted"),
             Halt::Paused => f.write_str("was paused"),
-            Halt::Guarded(trouble) => write!(f, "paused by itself: {trouble:?}"),
+            Halt::Guarded(trouble) => write!(f, "was paused automatically: {trouble:?}"),
             Halt::Failed(trouble) => write!(f, "failed: {trouble:?}"),
-            Halt::Stopping => f.write_str("was given back"),
-            Halt::LeaseLost => f.write_str("was lost"),
+            Halt::Stopping => f.write_str("was released for shutdown"),
+            Halt::LeaseLost => f.write_str("lost its lease"),
         }
     }
 }

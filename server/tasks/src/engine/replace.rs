@@ -123,9 +123,9 @@ mod tests {
     #[test]
     fn who_is_replaced_before_it_had_a_vote_gets_one_where_an_operator_gives_them() {
         assert_eq!(promoted(3, 3, true), 3);
-        assert_eq!(promoted(3, 2, false), 3, "it has to vote again");
-        assert_eq!(promoted(2, 2, false), 3, "its predecessor had come no further, and that is no end");
+        assert_eq!(promoted(3, 2, false), 3, "the replacement must regain the vote");
+        assert_eq!(promoted(2, 2, false), 3, "it must vote although its predecessor didn't yet");
         assert_eq!(promoted(2, 3, true), 3);
-        assert_eq!(promoted(1, 3, true), 3, "another one was on its way, too");
+        assert_eq!(promoted(1, 3, true), 3, "another member was joining too");
     }
 }

@@ -34,7 +34,7 @@ where
             Ok(()) => return Ok(()),
             Err(error) if error.is_silent() => run.later(error).await?,
             Err(error) => {
-                tracing::info!(ensemble.name = %run.name, error = %error, "could not note by what the members of `{}` serve", run.name);
+                tracing::info!(ensemble.name = %run.name, error = %error, "could not record the last known good state of `{}`", run.name);
                 return Ok(());
             }
         }

@@ -47,6 +47,6 @@ mod tests {
         let both = values(&[(SettingKey::TickTime, "2000"), (SettingKey::SyncLimit, "10")]);
         assert_eq!(seconds(&both, |_| None), Some(20));
         assert_eq!(seconds(&values(&[(SettingKey::SyncLimit, "5")]), |_| Some("2500")), Some(13));
-        assert_eq!(seconds(&values(&[]), |_| None), None, "what nobody says is not known");
+        assert_eq!(seconds(&values(&[]), |_| None), None, "unknown without values or defaults");
     }
 }

@@ -158,7 +158,7 @@ async fn look_later(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt>
         return Err(refused());
     }
     run.in_time(Condition::VotingView).map_err(|late| if error.is_answer() { refused() } else { late })?;
-    tracing::info!(ensemble.name = %run.name, error = %error, "will look at the configuration again");
+    tracing::info!(ensemble.name = %run.name, error = %error, "will read the configuration again");
     run.pause().await
 }
 

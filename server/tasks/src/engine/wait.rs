@@ -119,7 +119,7 @@ impl Run<'_> {
         if !error.is_silent() || Instant::now() >= self.deadline {
             return Err(error.into());
         }
-        tracing::warn!(ensemble.name = %self.name, error = %error, "will ask again");
+        tracing::warn!(ensemble.name = %self.name, error = %error, "will retry the request");
         self.sleep(RETRY).await
     }
 

@@ -87,9 +87,9 @@ fn copies_are_called_open_only_where_an_admin_server_that_has_them_answers() {
         status.findings.contains(&Finding::CopiesOpen { port: 8080 })
     };
     let (newer, older) = ((SRVR, MNTR), (SRVR_3_8, MNTR_3_8));
-    assert!(is_named(three(newer, Source::Mntr, startup(true))), "it told the voting view");
-    assert!(is_named(three(newer, Source::AdminServer, startup(true)).without_an_admin_server()), "it told the figures");
-    assert!(!is_named(three(newer, Source::Mntr, startup(true)).without_an_admin_server()), "nobody has heard of it");
-    assert!(!is_named(three(newer, Source::AdminServer, startup(false))), "they may be switched off");
+    assert!(is_named(three(newer, Source::Mntr, startup(true))), "the AdminServer reported the voting view");
+    assert!(is_named(three(newer, Source::AdminServer, startup(true)).without_an_admin_server()), "the AdminServer reported the metrics");
+    assert!(!is_named(three(newer, Source::Mntr, startup(true)).without_an_admin_server()), "the AdminServer never responded");
+    assert!(!is_named(three(newer, Source::AdminServer, startup(false))), "the commands may be disabled");
     assert!(!is_named(three(older, Source::AdminServer, startup(true))), "3.8 has no such commands");
 }

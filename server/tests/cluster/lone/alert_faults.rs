@@ -53,10 +53,10 @@ impl Night {
                 .collect()
         };
         let made = make().await;
-        until(&format!("{title} is told"), 180, async || rule.is_none() || !told("firing").is_empty()).await;
+        until(&format!("{title} fires an alert"), 180, async || rule.is_none() || !told("firing").is_empty()).await;
         let noticed = began.elapsed();
         mend(made).await;
-        until(&format!("{title} ends"), 300, async || rule.is_none() || !told("resolved").is_empty()).await;
+        until(&format!("{title} is resolved"), 300, async || rule.is_none() || !told("resolved").is_empty()).await;
         until(&format!("{title} is on the timeline"), 120, async || {
             let entries =
                 services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.map(|page| page.items).unwrap_or_default();
@@ -64,12 +64,12 @@ impl Night {
         })
         .await;
         serves(services, &name).await;
-        until("all is calm", 120, async || services.list_alerts(&admin(), "").is_empty()).await;
-        let said = told("firing").first().map(|alert| format!("told after {noticed:.0?}: {} {}", alert["title"], alert["text"]));
+        until("no alerts remain", 120, async || services.list_alerts(&admin(), "").is_empty()).await;
+        let said = told("firing").first().map(|alert| format!("alerted after {noticed:.0?}: {} {}", alert["title"], alert["text"]));
         println!("Fault: {title}, {}", said.unwrap_or_else(|| format!("on the timeline: {entry}")));
         assert_eq!([told("firing").len(), told("resolved").len()], [usize::from(rule.is_some()); 2], "{title}: {:#?}", self.hook.alerts());
         let says = |words| told("firing")[0].to_string().contains(words);
-        assert!(words.is_none_or(says), "{title} is told without {words:?}");
+        assert!(words.is_none_or(says), "{title} fired an alert without {words:?}");
     }
 
     /// Sends a signal to the server of a pod, and to no other process.
@@ -98,7 +98,7 @@ fn on_node(script: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "minutes of waiting, and on a busy node faults of its own: `make test-all` runs it on a cluster that others do not use"]
+#[ignore = "takes minutes, and a busy node causes extra faults: `make test-all` runs it on a dedicated cluster"]
 async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
     let (ensemble, database, hook) = (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await, Hook::answering(200).await);
     let (postgres, api) = (Wire::to(&database.url()), ApiWire::to(&ensemble.cluster()).await);
@@ -153,10 +153,10 @@ async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
     let (api, postgres) = (Mutex::new(api), Mutex::new(postgres));
     let (away, back) = (async || api.lock().await.cut().await, async |()| api.lock().await.mend().await);
     night
-        .fault("API server away", Some((Rule::ClusterSilent, "check the API server")), "“Kubernetes API unreachable” resolved", away, back)
+        .fault("API server down", Some((Rule::ClusterSilent, "check the API server")), "“Kubernetes API unreachable” resolved", away, back)
         .await;
     let (away, back) = (async || postgres.lock().await.cut().await, async |()| postgres.lock().await.mend());
-    night.fault("Postgres away", Some((Rule::Database, "restore Postgres")), "Postgres” sent to pager", away, back).await;
+    night.fault("Postgres down", Some((Rule::Database, "restore Postgres")), "Postgres” sent to pager", away, back).await;
 
     // Polling returns to the idle rate: three members every two seconds, and little more.
     let at_rest = 75..=services.config.probe.budget(3).at_rest;

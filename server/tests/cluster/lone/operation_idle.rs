@@ -56,7 +56,7 @@ async fn replaced(ensemble: &TestEnsemble) {
     let deployments: Api<Deployment> = Api::namespaced(ensemble.client.clone(), OPERATOR);
     let patch = Patch::Merge(json!({"spec": {"template": {"metadata": {"annotations": {"example.com/revision": "2"}}}}}));
     deployments.patch(OPERATOR, &PatchParams::default(), &patch).await.expect("the operator's Deployment");
-    until("another operator runs alone", 90, async || uids().await.iter().all(|uid| !old.contains(uid))).await;
+    until("the old operator pod is gone", 90, async || uids().await.iter().all(|uid| !old.contains(uid))).await;
 }
 
 fn waits_in_vain(operation: &Operation) -> bool {
@@ -74,22 +74,22 @@ async fn an_operator_that_does_not_run_is_named_after_a_minute_and_the_operation
     serves(services, &name).await;
 
     operators(&ensemble, 0).await;
-    let id = ask(services, &name, Intent::Scale { to: 5 }).await.expect("nobody knows yet that the operator is gone");
+    let id = ask(services, &name, Intent::Scale { to: 5 }).await.expect("the stopped operator is not detected yet");
     let told = Instant::now();
     let change = UnheededChange::Members { declared: 4, wanted: 3 };
     let idle = OwnerTrouble::NobodyActs { object: "ZookeeperCluster zk".into(), change };
     let named = || {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble has a status").status;
         status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if *trouble == idle))
     };
-    until("nobody acting is named", 90, async || named()).await;
-    println!("named {:.1} s after it was asked", told.elapsed().as_secs_f32());
-    until("the operation says so", 10, async || waits_in_vain(&read(services, &id).await)).await;
+    until("the inactive operator is reported", 90, async || named()).await;
+    println!("reported {:.1} s after the request", told.elapsed().as_secs_f32());
+    until("the operation reports the inactive operator", 10, async || waits_in_vain(&read(services, &id).await)).await;
 
     operators(&ensemble, 1).await;
     let operation = ended(services, &id, 400).await;
     succeeded(&operation);
-    assert!(!waits_in_vain(&operation), "once it acts, nothing is said of that any more");
+    assert!(!waits_in_vain(&operation), "the check clears once the operator runs");
     assert!(!named());
     a_restart_that_it_is_told_meanwhile_is_taken_back(services, &ensemble).await;
     settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services, &ensemble).await;
@@ -111,14 +111,17 @@ async fn settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services: &Serv
     let typed = vec![TypedSetting { key: SettingKey::MaxClientCnxns, value: "77".into() }];
     let form = ConfigureForm { typed, later: String::new(), review: "yes".into() };
     let plan = async || services.plan_configure(&admin(), &name, &form).await.expect("a plan");
-    until("nothing speaks against it", 60, async || plan().await.obstacle().is_none()).await;
+    until("the plan is not blocked", 60, async || plan().await.obstacle().is_none()).await;
     let seen = plan().await.fingerprint;
-    let settings = services.request_configure(&admin(), &name, &form, "more clients", Some(&seen)).await.expect("nobody knows yet");
-    until("whoever does not pass the settings on is named", 90, async || waits_in_vain(&read(services, &settings).await)).await;
+    let settings = services
+        .request_configure(&admin(), &name, &form, "more clients", Some(&seen))
+        .await
+        .expect("the stopped operator is not detected yet");
+    until("the settings change reports the inactive operator", 90, async || waits_in_vain(&read(services, &settings).await)).await;
     let said = read(services, &settings).await;
     let acts = said.steps.iter().flat_map(|step| &step.checks).find(|check| check.condition == Condition::OwnerActs).unwrap();
     assert!(acts.evidence.starts_with("ZookeeperCluster zk, nothing since"), "{}", acts.evidence);
-    assert_eq!(ensemble.pod_uids().await, before, "no member read the old value once more");
+    assert_eq!(ensemble.pod_uids().await, before, "no member restarted with the old value");
     operators(ensemble, 1).await;
     succeeded(&ended(services, &settings, 400).await);
 
@@ -126,10 +129,10 @@ async fn settings_and_pods_that_it_is_told_meanwhile_wait_for_it(services: &Serv
     operators(ensemble, 0).await;
     let form = wanted(&[(PodKey::HeapMb, "104")]);
     let pods = operation_pod_template::asked(services, &name, &form).await;
-    until("whoever replaces no pod is named", 90, async || waits_in_vain(&read(services, &pods).await)).await;
+    until("the template change reports the inactive operator", 90, async || waits_in_vain(&read(services, &pods).await)).await;
     let change = UnheededChange::PodTemplate { fields: vec![PodKey::HeapMb] };
     let idle = OwnerTrouble::NobodyActs { object: "ZookeeperCluster zk".into(), change };
-    let status = services.present.board.find(&name).expect("it is known").status;
+    let status = services.present.board.find(&name).expect("the ensemble has a status").status;
     assert!(
         status.findings.iter().any(|finding| matches!(finding, Finding::Owner { trouble, .. } if *trouble == idle)),
         "{:?}",
@@ -144,7 +147,7 @@ async fn a_restart_that_it_is_told_meanwhile_is_taken_back(services: &Services, 
     let before = ensemble.pod_uids().await;
     operators(ensemble, 0).await;
     let by_owner = Intent::Restart { by: RestartBy::Owner };
-    let id = ask(services, &ensemble.name(), by_owner).await.expect("nobody knows yet that the operator is gone");
+    let id = ask(services, &ensemble.name(), by_owner).await.expect("the stopped operator is not detected yet");
     let operation = ended(services, &id, 120).await;
     let removed = vec!["spec.triggerRollingRestart of ZookeeperCluster zk".to_owned()];
     let unheard = Trouble::TriggerUnheard { object: "ZookeeperCluster zk".into(), after_s: 60, removed };

@@ -21,7 +21,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a second node, which other tests would count: `make test-all` runs it on a cluster that they do not use"]
+#[ignore = "adds a second node, which other tests would count: `make test-all` runs it on a dedicated cluster"]
 async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
@@ -34,10 +34,10 @@ async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
     let nodes: Api<Node> = Api::all(ensemble.client.clone());
     let unreachable = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}]);
     let node = json!({"metadata": {"name": "lost"}, "spec": {"unschedulable": true, "taints": unreachable}});
-    nodes.create(&PostParams::default(), &serde_json::from_value(node).unwrap()).await.expect("a node that nobody runs");
+    nodes.create(&PostParams::default(), &serde_json::from_value(node).unwrap()).await.expect("the node is created");
     let there = Patch::Merge(json!({"spec": {"template": {"spec": {"nodeName": "lost"}}}}));
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &there).await.expect("its next pod is there");
-    ensemble.pods().delete("zk-2", &DeleteParams::default()).await.expect("its pod goes");
+    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &there).await.expect("new pods are pinned to the lost node");
+    ensemble.pods().delete("zk-2", &DeleteParams::default()).await.expect("the pod is deleted");
     let state = || services.present.board.find(&name).and_then(|row| row.status.members.get(2).map(|member| member.state));
     until("the third member is down", 60, async || state() == Some(MemberState::Down)).await;
 
@@ -48,5 +48,5 @@ async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
     assert!(operation.steps.iter().any(|record| matches!(record.step, Step::StopMember { myid: 3, .. })), "{}", story(&operation));
     assert_eq!(ensemble.pod_uids().await.len(), 1, "{}", story(&operation));
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
-    nodes.delete("lost", &DeleteParams::default()).await.expect("the node goes");
+    nodes.delete("lost", &DeleteParams::default()).await.expect("the node is deleted");
 }

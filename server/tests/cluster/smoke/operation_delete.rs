@@ -61,14 +61,14 @@ async fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
     let (services, name) = (&panel.panel.services, ensemble.name());
     succeeded(&create(services, &name, 1).await);
 
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 60).await);
     assert_eq!(left(&ensemble).await, ["PersistentVolumeClaim data-zk-0", "Secret zk-super"]);
-    until("it is gone from the fleet", 10, async || services.present.board.find(&name).is_none()).await;
+    until("the ensemble is gone from the fleet", 10, async || services.present.board.find(&name).is_none()).await;
     // The watches report the deletion of the other objects a moment later.
     let taken = [CreateFault { field: Field::Name, fault: FieldFault::VolumesKept { volumes: 1 } }];
     let by_its_volume = async || services.get_create(&admin(), form(&name, 1)).await.unwrap().faults == taken;
-    until("what it left keeps the name from being taken again, and is told", 10, by_its_volume).await;
+    until("the retained volume blocks reuse of the name", 10, by_its_volume).await;
 
     let other = TestEnsemble::nowhere(&test_cluster()).await;
     succeeded(&create(services, &other.name(), 1).await);
@@ -78,7 +78,7 @@ async fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
         .iter()
         .any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::VolumesDeleted { claims: vec!["data-zk-0".into()] });
     assert!(warned, "{:?}", plan.guards);
-    let id = ask(services, &other.name(), Intent::Delete { volumes: true }).await.expect("nothing speaks against it");
+    let id = ask(services, &other.name(), Intent::Delete { volumes: true }).await.expect("the plan is not blocked");
     succeeded(&ended(services, &id, 60).await);
     assert_eq!(left(&other).await, [""; 0]);
 }
@@ -94,19 +94,19 @@ async fn of_what_others_made_the_stateful_set_goes_and_a_finalizer_that_nobody_t
     serves(services, &name).await;
     held(&ensemble, &json!(["example.com/backup"])).await;
 
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the plan is not blocked");
     let operation = ended(services, &id, 60).await;
     let hangs = Trouble::DeletionHangs { object: format!("StatefulSet {NAME}"), finalizers: vec!["example.com/backup".into()] };
     assert_eq!((operation.row.state, operation.trouble.as_ref()), (OperationState::Failed, Some(&hangs)), "{}", story(&operation));
 
     // The same deletion succeeds once the finalizer is removed.
-    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("it is still there");
+    let id = ask(services, &name, Intent::Delete { volumes: false }).await.expect("the ensemble still exists");
     held(&ensemble, &json!([])).await;
     succeeded(&ended(services, &id, 60).await);
     let mut left = left(&ensemble).await;
     left.retain(|object| !object.starts_with("PersistentVolumeClaim"));
     assert_eq!(left, ["ConfigMap zk-config", "Service zk-client", "Service zk-headless"]);
-    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "volumes stay");
+    assert_eq!(ensemble.claims().list(&ListParams::default()).await.unwrap().items.len(), 3, "the volumes are retained");
 }
 
 async fn held(ensemble: &TestEnsemble, finalizers: &serde_json::Value) {
@@ -145,6 +145,6 @@ async fn a_page_deletes_only_by_the_name_typed() {
     assert!(accepted.headers()["location"].to_str().unwrap().starts_with("/operations/"), "{accepted:?}");
     until("its pod is gone", 60, async || ensemble.pod_uids().await.is_empty()).await;
     let gone = |name: &EnsembleName| services.present.board.find(name).is_none();
-    until("it is gone from the fleet", 10, async || gone(&name)).await;
+    until("the ensemble is gone from the fleet", 10, async || gone(&name)).await;
     assert_eq!(panel.get(&menagerie_routes::ensemble(&name).to_string()).await.status(), StatusCode::NOT_FOUND);
 }

@@ -14,10 +14,10 @@ use crate::support::{
 };
 
 async fn scale(services: &Services, name: &EnsembleName, to: u16) -> Operation {
-    let id = ask(services, name, Intent::Scale { to }).await.expect("nothing speaks against it");
+    let id = ask(services, name, Intent::Scale { to }).await.expect("the plan is not blocked");
     let operation = ended(services, &id, 240).await;
     succeeded(&operation);
-    let status = services.present.board.find(name).expect("it is known").status;
+    let status = services.present.board.find(name).expect("the ensemble is known").status;
     assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (to, to, to), "{}", story(&operation));
     operation
 }

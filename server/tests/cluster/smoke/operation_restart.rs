@@ -26,7 +26,7 @@ async fn a_restart_takes_the_leader_last_and_never_loses_the_quorum() {
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = ask(services, &name, Intent::RESTART).await.expect("nothing speaks against it");
+    let id = ask(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
     let leader_planned = leader_of(services, &name);
     let watched = tokio::spawn(fewest_serving(panel.panel.services.clone(), name.clone()));
     let operation = ended(services, &id, 180).await;
@@ -36,9 +36,9 @@ async fn a_restart_takes_the_leader_last_and_never_loses_the_quorum() {
 
     let order: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restarted(&record.step)).collect();
     assert_eq!(order.len(), 3);
-    assert_eq!(order[2], (leader_planned, true), "the leader is the last");
+    assert_eq!(order[2], (leader_planned, true), "the leader restarts last");
     let after = ensemble.pod_uids().await;
-    assert!(before.iter().all(|uid| !after.contains(uid)), "every pod is a new one");
+    assert!(before.iter().all(|uid| !after.contains(uid)), "every pod was replaced");
     assert_eq!(operation.elections, 1, "one election, for the leader");
     assert_eq!(writer.sessions(), 1, "the client kept its session");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
@@ -53,9 +53,9 @@ async fn a_member_that_cannot_follow_is_restarted_first_and_healed_by_that() {
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
     serves(services, &name).await;
-    let members = || services.present.board.find(&name).expect("it is known").status.members.clone();
+    let members = || services.present.board.find(&name).expect("the ensemble is known").status.members.clone();
     let follower = members().into_iter().find(|member| member.state == MemberState::Follower).expect("a follower");
-    let _cut = Refused::to(follower.facts.and_then(|facts| facts.ip).as_deref().expect("an address"), 2888);
+    let _cut = Refused::to(follower.facts.and_then(|facts| facts.ip).as_deref().expect("a pod IP"), 2888);
     let state = || members().into_iter().find(|member| member.myid == follower.myid).map(|member| member.state);
     until("the follower does not serve", 60, async || state() == Some(MemberState::NotServing)).await;
 
@@ -75,14 +75,14 @@ fn restarted(step: &Step) -> Option<(MyId, bool)> {
 }
 
 fn leader_of(services: &menagerie_service::Services, name: &menagerie_model::EnsembleName) -> MyId {
-    let status = services.present.board.find(name).expect("it is known").status;
+    let status = services.present.board.find(name).expect("the ensemble is known").status;
     status.members[usize::from(status.leader.expect("it has a leader"))].myid
 }
 
 /// Panics if fewer than two of the three pods are ever Ready.
 async fn fewest_serving(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
     loop {
-        let status = services.present.board.find(&name).expect("it is known").status;
+        let status = services.present.board.find(&name).expect("the ensemble is known").status;
         let ready =
             status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)).count();
         assert!(ready >= 2, "{ready} pods are ready");

@@ -130,9 +130,9 @@ fn shape(method: &str, path: &str) -> String {
 /// Extracts the method and path of every `.route("path", method(…` call in the router's source.
 fn routes() -> impl Iterator<Item = (String, String)> {
     include_str!("../../../src/http.rs").split(".route(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')).map(|rest| {
-        let (path, rest) = rest.split_once("\",").expect("an address and a handler");
+        let (path, rest) = rest.split_once("\",").expect("a path and a handler");
         let method = rest.trim_start().split('(').next().unwrap_or_default();
-        assert!(["get", "post"].contains(&method), "{path} is answered by `{method}`: say here how that is walked");
+        assert!(["get", "post"].contains(&method), "{path} is routed with `{method}`: add support for it to this test");
         (method.to_uppercase(), path.to_owned())
     })
 }
@@ -160,10 +160,10 @@ fn every_address_of_the_router_is_decided_here() {
         .map(|(method, path)| shape(&method, &path))
         .collect();
     let decided: BTreeSet<String> = DECIDED.iter().map(|(method, path, _)| shape(method, path)).collect();
-    assert_eq!(decided, known, "decide what the new address needs, and name it above");
+    assert_eq!(decided, known, "add the new route and its requirement to access_matrix.rs");
     let known: BTreeSet<String> = operations_of_the_document().into_iter().map(|operation| operation.id).collect();
     let decided: BTreeSet<String> = REST.iter().map(|(id, ..)| id.to_string()).collect();
-    assert_eq!(decided, known, "decide what the new operation needs, and name it above");
+    assert_eq!(decided, known, "add the new operation and its requirement to access_matrix.rs");
 }
 
 /// Runs a restart of the single-member ensemble to its end, and returns the operation's ID.

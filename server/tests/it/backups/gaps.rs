@@ -46,8 +46,8 @@ impl Source {
     }
 
     async fn back_up(&self) -> Value {
-        until("one begins", 120, async || self.admin.post(&self.address(), &json!({})).await.0 == 201).await;
-        until("it ends", 120, async || self.backups().await[0]["state"] != "running").await;
+        until("a backup begins", 120, async || self.admin.post(&self.address(), &json!({})).await.0 == 201).await;
+        until("the backup ends", 120, async || self.backups().await[0]["state"] != "running").await;
         self.backups().await.remove(0)
     }
 
@@ -77,7 +77,7 @@ async fn empty_backups_do_not_push_out_the_last_one_with_data() {
     for _ in 0..3 {
         assert_eq!(source.back_up().await["znodes"], 1);
     }
-    until("the old empty ones are gone", 60, async || source.backups().await.len() == 2).await;
+    until("the old empty backups are gone", 60, async || source.backups().await.len() == 2).await;
     let kept = source.backups().await.remove(1);
     assert_eq!([&kept["at"], &kept["znodes"], &kept["precedesDrop"]], [&good["at"], &json!(11), &json!(true)]);
     assert_eq!(fs::read_dir(source.folder.path().join(source.ensemble.name().to_string())).unwrap().count(), 2);
@@ -86,7 +86,7 @@ async fn empty_backups_do_not_push_out_the_last_one_with_data() {
     let own = source.ensemble.name().to_string();
     let (code, output) = source.command("restore", &[&own, "--reason", "x"]).await;
     assert!(code == 5 && output.contains("--at"), "{code} {output}");
-    until("the page offers the one with data", 60, async || source.page().await.contains("the last one with data is selected")).await;
+    until("the page offers the backup with data", 60, async || source.page().await.contains("the last one with data is selected")).await;
     assert_eq!(source.command("restore", &[&own, "--at", good["at"].as_str().unwrap(), "--reason", "x"]).await.0, 0);
 }
 
@@ -116,7 +116,7 @@ async fn incomplete_backup_says_so_and_is_restored_with_a_substitute_acl() {
     let (code, said) = source.command("restore", &[&into, "--reason", "x"]).await;
     assert!(code == 5 && said.contains("substitute ACL"), "{code} {said}");
     let (code, said) = source.command("restore", &[&into, "--substitute-acl", "ip:10.0.0.0/8:cdrwa", "--reason", "x"]).await;
-    assert!(code == 1 && said.contains("kept back 1 branch"), "{code} {said}");
+    assert!(code == 1 && said.contains("denied access to 1 branch"), "{code} {said}");
     let read = "result = [zk.get('/shared')[0].decode()] + [f'{entry.id.id} {entry.perms}' for entry in zk.get_acls('/shared')[0]]";
     assert_eq!(kazoo(&target.client_address().await, "/", &[read]).await, json!(["x", "anyone 1", "10.0.0.0/8 31"]));
     let page = source.page().await;
@@ -206,10 +206,13 @@ async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
 
     let own = somebody(&source.panel, "team", "admin", &source.ensemble.name().to_string()).await;
     let services = &source.panel.panel.services;
-    until("it looks empty", 120, async || services.present.board.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())).await;
+    until("the target looks empty", 120, async || {
+        services.present.board.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())
+    })
+    .await;
     services.bind_role(&actor::admin("admin"), &own.id, "admin", &into).await.unwrap();
     // Retry, because the page still offers an ensemble that is slow to respond.
-    until("none is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
+    until("no target is offered", 60, async || own.read(&source.address()).await.contains("There is no empty ensemble")).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

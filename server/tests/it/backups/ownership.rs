@@ -13,7 +13,7 @@ async fn recreate(ensemble: &TestEnsemble) -> String {
     let sets = ensemble.stateful_sets();
     let old = sets.get("zk").await.unwrap();
     sets.delete("zk", &DeleteParams::orphan()).await.unwrap();
-    until("it is gone", 120, async || sets.get_opt("zk").await.unwrap().is_none()).await;
+    until("the StatefulSet is deleted", 120, async || sets.get_opt("zk").await.unwrap().is_none()).await;
     let metadata = ObjectMeta { name: old.metadata.name, labels: old.metadata.labels, ..ObjectMeta::default() };
     sets.create(&PostParams::default(), &StatefulSet { metadata, spec: old.spec, status: None }).await.unwrap().metadata.uid.unwrap()
 }
@@ -50,8 +50,8 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     assert_eq!(status, 201, "{link}");
     let link = format!("{}/status?key={}", panel.url, link["secret"].as_str().unwrap().rsplit('=').next().unwrap());
     assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 200);
-    until("a backup begins", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
-    until("it is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
+    until("a backup starts", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
+    until("the backup is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
     let old = backups(&admin).await[0]["at"].clone();
 
     let settings = [
@@ -71,7 +71,8 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     assert_eq!(services.list_findings(&actor::admin("admin")).accepted.len(), 1);
 
     let uid = recreate(&ensemble).await;
-    until("the new one is seen", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid)).await;
+    until("the new ensemble is discovered", 120, async || services.present.board.find(&name).is_some_and(|row| row.status.uid == uid))
+        .await;
     serves(services, &name).await;
 
     // These rows are matched to an ensemble by timestamp, with a few seconds of tolerance for clock skew.
@@ -92,8 +93,8 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     assert_eq!(editor.post(&at("znode/undo"), &json!({"number": change})).await.0, 409);
     assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 404);
 
-    until("its own backup begins", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
-    until("it is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
+    until("a backup of the new ensemble starts", 120, async || admin.post(&at("backups"), &json!({})).await.0 == 201).await;
+    until("the backup is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
     assert!(backups(&admin).await.iter().all(|backup| backup["at"] != old));
     assert!(backups(&cluster_admin).await.iter().any(|backup| backup["at"] == old), "retention is per ensemble");
 }

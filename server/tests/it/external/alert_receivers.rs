@@ -45,13 +45,13 @@ async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_t
     let ensemble = known(&first).await;
     let (_, mute) = admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "CHG-1"})).await;
     limit(&admin, 0).await;
-    until("it fires", 180, async || items(&admin, "/alerts").await.len() == 1).await;
+    until("the alert fires", 180, async || items(&admin, "/alerts").await.len() == 1).await;
     sleep(Duration::from_secs(6)).await;
     let alert = items(&admin, "/alerts").await.remove(0);
     assert!(alert["mutedUntil"].is_string() && hook.heard().is_empty(), "{alert}");
     assert_eq!(admin.ask("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
     let all = json!(["alertmanager", "chat", "hook", "mail"]);
-    until("all have it", 120, async || items(&admin, "/alerts").await[0]["sentTo"] == all).await;
+    until("all receivers have the alert", 120, async || items(&admin, "/alerts").await[0]["sentTo"] == all).await;
     assert_eq!(alertmanager.get("/api/v2/alerts").await[0]["labels"]["alertname"], "ZooKeeperFileDescriptors");
 
     let acknowledge = format!("/alerts/{}/acknowledge", alert["id"].as_str().unwrap());
@@ -63,7 +63,7 @@ async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_t
     let (admin, stranger) = (admin.at(&second.url), stranger.at(&second.url));
     drop(first);
     limit(&admin, 99).await;
-    until("its end is told", 120, async || database.store.unsettled_alerts().await.unwrap().is_empty()).await;
+    until("the resolution is delivered", 120, async || database.store.unsettled_alerts().await.unwrap().is_empty()).await;
 
     assert_eq!((hook.states(), others.heard().len()), (["firing", "resolved"].map(String::from).into(), 0));
     assert!(alertmanager.get("/api/v2/alerts").await.as_array().unwrap().is_empty());
@@ -79,7 +79,7 @@ async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_t
     assert_eq!(items(&admin, "/alerts/resolved").await[0]["acknowledgedBy"], "admin");
     assert!(items(&stranger, "/alerts/resolved").await.is_empty());
     let timeline = async || admin.get(&format!("{ensemble}/timeline")).await.1.to_string();
-    until("it is on the timeline", 60, async || timeline().await.contains("reported as resolved to hook")).await;
+    until("the resolution is on the timeline", 60, async || timeline().await.contains("reported as resolved to hook")).await;
     let told = timeline().await;
     for entry in ["muted by admin", "unmuted by admin", "” fired", "” sent to mail", "acknowledged by admin", "” resolved"] {
         assert!(told.contains(entry), "no {entry} in {told}");
@@ -98,9 +98,9 @@ async fn mute_ends_an_alert_in_every_alertmanager_until_it_is_lifted() {
         [count(&first).await, count(&second).await]
     };
     limit(&admin, 0).await;
-    until("both have it", 180, async || firing().await == [1, 1]).await;
+    until("the alert fires in both", 180, async || firing().await == [1, 1]).await;
     let (_, mute) = admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "CHG-1"})).await;
-    until("both have ended it", 60, async || firing().await == [0, 0]).await;
+    until("the alert is resolved in both", 60, async || firing().await == [0, 0]).await;
     assert_eq!(admin.ask("DELETE", &format!("/alert-mutes/{}", mute["id"].as_str().unwrap())).send().await.unwrap().status(), 204);
-    until("both have it again", 60, async || firing().await == [1, 1]).await;
+    until("the alert fires in both again", 60, async || firing().await == [1, 1]).await;
 }

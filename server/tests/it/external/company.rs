@@ -44,7 +44,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
     assert!(door.contains("Sign in with Acme") && door.contains("/login/company?next=%2Faudit"), "{door}");
     assert_eq!(mei.sign_in("/operations").await, "/operations");
     let ensemble = format!("/ensembles/test/{}/zk", shared.namespace);
-    assert_eq!(mei.get(&ensemble).await.status(), 404, "a group alone gives nothing");
+    assert_eq!(mei.get(&ensemble).await.status(), 404, "a group alone grants nothing");
 
     let page = services.get_company(&admin, &CompanyQuery::default()).await.unwrap();
     let came = &page.people[0];
@@ -52,12 +52,12 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
     assert!(came.claims.contains("mei@acme.example"), "{}", came.claims);
     let form = GroupRuleForm { group: "zk-operators".into(), role: "operator".into(), scope: format!("test/{}", shared.namespace) };
     let rule = services.add_group_rule(&admin, &form).await.unwrap();
-    assert_eq!(mei.get(&ensemble).await.status(), 404, "a rule on trial gives nothing");
+    assert_eq!(mei.get(&ensemble).await.status(), 404, "a rule on trial grants nothing");
     let shown = panel.get("/access/company").await.text().await.unwrap();
     assert!(shown.contains("Rules on trial would add: operator") && shown.contains("zk-operators"), "{shown}");
 
     services.enforce_group_rule(&admin, &rule, true).await.unwrap();
-    assert_eq!(mei.get(&ensemble).await.status(), 200, "it counts at once");
+    assert_eq!(mei.get(&ensemble).await.status(), 200, "the rule applies immediately");
     let people = services.list_people(&admin, &PeopleQuery { q: "mei".into(), ..PeopleQuery::default() }).await.unwrap();
     assert_eq!(people.rows[0].bindings[0].group.as_deref(), Some("zk-operators"));
     services.remove_group_rule(&admin, &rule).await.unwrap();
@@ -69,7 +69,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
     let kept =
         out.headers().get_all("set-cookie").into_iter().find_map(|cookie| cookie.to_str().unwrap().strip_prefix("menagerie_company="));
     let replica = Company::of(&services.config, Clock).unwrap().unwrap();
-    assert!(replica.leave(kept.unwrap().split(';').next().unwrap()).await.is_some(), "also by a panel that has just started");
+    assert!(replica.leave(kept.unwrap().split(';').next().unwrap()).await.is_some(), "sign-out works on a newly started replica");
     let leave = TestPanel::leads_to(&mei.get("/login/company/leave").await);
     assert!(leave.contains("/logout?") && leave.contains("id_token_hint=") && leave.contains("post_logout_redirect_uri="), "{leave}");
 
@@ -89,11 +89,11 @@ async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_
     let back = mei.way_back("/").await;
     assert!(TestPanel::leads_to(&other.get(&back).await).contains("problem=sign_in_forgotten"));
     assert_eq!(TestPanel::leads_to(&mei.get(&back).await), "/");
-    assert!(TestPanel::leads_to(&mei.get(&back).await).contains("problem=sign_in_forgotten"), "it is good once");
+    assert!(TestPanel::leads_to(&mei.get(&back).await).contains("problem=sign_in_forgotten"), "the callback works only once");
     assert!(TestPanel::leads_to(&mei.get("/login/company/back?error=access_denied").await).contains("problem=sign_in_forgotten"));
     let people = services.list_people(&admin, &PeopleQuery { q: "mei".into(), ..PeopleQuery::default() }).await.unwrap();
     let names: Vec<_> = people.rows.iter().map(|row| (row.name.as_str(), row.bindings.len())).collect();
-    assert_eq!(names, [("Mei", 1), ("mei (2)", 0)], "she gets no right of somebody who is called the same");
+    assert_eq!(names, [("Mei", 1), ("mei (2)", 0)], "no roles are inherited from an account with the same name");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -106,16 +106,16 @@ async fn a_provider_that_is_away_throws_nobody_out_and_one_that_knows_somebody_n
     provider.stop();
     assert!(
         Browser::new(&panel.url).get("/login/company").await.headers()["location"].to_str().unwrap().starts_with(&provider.issuer()),
-        "what it says of itself is known"
+        "the provider's metadata is cached"
     );
     tokio::time::sleep(Duration::from_secs(12)).await;
     let trouble = || panel.panel.services.accounts.company().unwrap().trouble();
-    panel.until("it was asked in vain", async || trouble().is_some_and(|trouble| trouble.contains("no answer"))).await;
-    assert!(is_in().await, "it could not be asked about her");
+    panel.until("a request to the provider fails", async || trouble().is_some_and(|trouble| trouble.contains("no response"))).await;
+    assert!(is_in().await, "the session survives while the provider is down");
 
     // The provider restarts with new keys and no record of the session.
     provider.again().await;
-    until("she is out", 90, async || !is_in().await).await;
-    assert_eq!(mei.sign_in("/").await, "/", "new keys are asked for");
+    until("the user is signed out", 90, async || !is_in().await).await;
+    assert_eq!(mei.sign_in("/").await, "/", "new keys are fetched");
     assert!(is_in().await);
 }

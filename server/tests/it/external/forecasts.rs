@@ -86,8 +86,8 @@ async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_re
     let has = |wanted: fn(&Finding) -> bool| status().findings.iter().any(wanted);
     let crowded = |finding: &Finding| matches!(finding, Finding::ConnectionsNearLimit { connections: 17.., limit: 20, .. });
     let fills = |finding: &Finding| matches!(finding, Finding::VolumeFills { days: 2, per_day_mb: 950..=1_050, .. });
-    until("both are found", 240, async || has(crowded) && has(fills) && status().health == Health::Serves).await;
-    until("its certificate is read", 120, async || status().members[0].survey.certificate.is_some()).await;
+    until("both findings appear", 240, async || has(crowded) && has(fills) && status().health == Health::Serves).await;
+    until("the member's certificate is read", 120, async || status().members[0].survey.certificate.is_some()).await;
     let survey = status().members[0].survey;
     assert_eq!(survey.certificate.map(|one| one.until.ms() - one.from.ms()), Some(30 * DAY));
     assert_eq!((survey.clock_offset_s, survey.usage.memory), (Some(0), Some(0.75)));
@@ -95,7 +95,7 @@ async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_re
     assert!(survey.usage.volume.is_some_and(|used| (0.79..0.81).contains(&used)), "{survey:?}");
 
     let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
-    until("Prometheus answers in time", 120, async || {
+    until("Prometheus responds in time", 120, async || {
         let page = services.open_timeline(&admin(), &name, &week).await.unwrap();
         let (znodes, fsync) = (page.series.peaks(Metric::Znodes), page.series.peaks(Metric::Fsync));
         let spike = page.series.point(Clock.now().plus_ms(-3 * DAY + 200 * MINUTE)).unwrap();

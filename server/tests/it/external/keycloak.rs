@@ -130,7 +130,7 @@ async fn user_signed_out_in_keycloak_loses_session_and_group_roles() {
     test.panel.until("the role is gone", async || !token.can_view().await).await;
 
     assert_eq!(test.mei.sign_in("/").await, "/");
-    assert!(token.can_view().await, "the next sign-in brings the role back");
+    assert!(token.can_view().await, "the next sign-in restores the role");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -149,6 +149,6 @@ async fn user_without_offline_access_signs_in_and_is_renewed() {
     let test = SignedIn::with(&[GROUP.into()], &[]).await;
     let token = test.create_token().await;
     test.realm.remove_user_from_groups().await;
-    test.panel.until("a renewal has taken the role", async || !token.can_view().await).await;
+    test.panel.until("a renewal has removed the role", async || !token.can_view().await).await;
     assert_eq!(test.realm.client_sessions().await, 1);
 }

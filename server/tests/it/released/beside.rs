@@ -161,8 +161,8 @@ async fn fill_znodes(admin: &Program, editor: &Program, ensemble: &str, target: 
     .await;
     assert_eq!(admin.get(&format!("{ensemble}/znode/usage?path=/")).await.0, 200);
     let backups = format!("{ensemble}/backups");
-    until("a backup begins", 60, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-    until("it is done", 60, async || first_item(admin, &backups).await["state"] == "done").await;
+    until("a backup starts", 60, async || admin.post(&backups, &json!({})).await.0 == 201).await;
+    until("the backup is done", 60, async || first_item(admin, &backups).await["state"] == "done").await;
     let restores = format!("{ensemble}/restores");
     post(admin, &restores, json!({"into": target.name().to_string(), "reason": "CHG-3"})).await;
     until("the restore is done", 60, async || first_item(admin, &restores).await["state"] == "done").await;
@@ -180,7 +180,7 @@ async fn fill_alerts(admin: &Program, ensemble: &str) {
     until("the alert is sent", 120, async || own("/alerts").await.is_some_and(|alert| alert["sentTo"] == json!(["hook"]))).await;
     post(admin, &format!("/alerts/{}/acknowledge", own("/alerts").await.unwrap()["id"].as_str().unwrap()), json!({})).await;
     post(admin, "/alert-thresholds", threshold(99)).await;
-    until("it is resolved", 120, async || own("/alerts/resolved").await.is_some()).await;
+    until("the alert is resolved", 120, async || own("/alerts/resolved").await.is_some()).await;
     post(admin, "/alert-mutes", json!({"scope": "test/other", "hours": 4, "reason": "CHG-4"})).await;
     post(admin, &format!("{ensemble}/status-links"), json!({"name": "checkout team", "days": 90})).await;
     post(admin, &format!("{ensemble}/findings/single_member/accept"), json!({"days": 90, "reason": "CHG-5"})).await;
@@ -189,8 +189,8 @@ async fn fill_alerts(admin: &Program, ensemble: &str) {
 /// Restarts the ensemble, then creates and completes an OpenSaola action.
 async fn fill_operations(admin: &Program, ensemble: &str) {
     let restart = format!("{ensemble}/restart");
-    until("a restart begins", 60, async || admin.post(&restart, &json!({"reason": "CHG-6"})).await.0 == 202).await;
-    until("it succeeds", 120, async || first_item(admin, "/operations").await["state"] == "succeeded").await;
+    until("a restart starts", 60, async || admin.post(&restart, &json!({"reason": "CHG-6"})).await.0 == 202).await;
+    until("the restart succeeds", 120, async || first_item(admin, "/operations").await["state"] == "succeeded").await;
     let action = crate::support::packages::act("zookeeper-1.0.0").await;
     let status = ["patch", "middlewareaction", &action, "-n", "middleware-operator", "--subresource=status", "--type=merge"];
     assert!(cluster_client("kubectl").args(status).args(["-p", r#"{"status": {"state": "Available"}}"#]).status().unwrap().success());
@@ -265,7 +265,7 @@ async fn released_build_and_todays_show_the_same_from_one_database() {
     fill_znodes(&admin, &editor, &ensemble, &target).await;
     fill_alerts(&admin, &ensemble).await;
     fill_operations(&admin, &ensemble).await;
-    until("numbers are recorded", 120, async || !empty_tables(&around.database).await.contains(&"series_0".into())).await;
+    until("metrics are recorded", 120, async || !empty_tables(&around.database).await.contains(&"series_0".into())).await;
 
     // The released build downsamples these copies into the coarser tables at its next start.
     drop(released);
@@ -274,7 +274,7 @@ async fn released_build_and_todays_show_the_same_from_one_database() {
                   from series, unnest('{2 hours,72 hours,216 hours}'::interval[]) as age where tier = 0";
     around.database.pool.execute(copies).await.unwrap();
     let released = around.serve_released(false).await;
-    until("the copies are aged", 120, async || !empty_tables(&around.database).await.contains(&"series_3".into())).await;
+    until("the copies are downsampled", 120, async || !empty_tables(&around.database).await.contains(&"series_3".into())).await;
     drop(released);
     // The link for creating the first account is deleted once that account exists.
     assert_eq!(empty_tables(&around.database).await, ["first_link"]);

@@ -162,7 +162,7 @@ async fn released_database_shows_what_the_released_build_showed() {
         let request = panel.client.get(format!("{}{path}", panel.url)).header("cookie", &recording.cookie);
         request.send().await.unwrap().text().await.unwrap()
     };
-    assert!(page("/views").await.contains(VIEW), "the session holds, and the saved view is shown");
+    assert!(page("/views").await.contains(VIEW), "the session is valid, and the saved view is shown");
     assert!(page(&format!("{address}/znodes")).await.contains(BOOKMARK));
     assert!(page(&address).await.contains("CHG-5"), "the finding is still accepted");
     let replayed = admin.ask("POST", "/people").header("idempotency-key", "add-ada").json(&ada()).send().await.unwrap();

@@ -223,6 +223,6 @@ fn words_and_numbers_in_columns_are_the_released_ones() {
     today.extend(Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))));
     today.extend(ROLES.iter().enumerate().map(|(number, role)| format!("series.role {number} {}", json!(role))));
     let golden: BTreeSet<_> = read_golden("keys.txt").lines().map(str::to_owned).collect();
-    assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released, and gone");
+    assert_eq!(golden.difference(&today).collect::<Vec<_>>(), [""; 0], "released keys were removed");
     assert_eq!(today.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/stored/keys.txt");
 }

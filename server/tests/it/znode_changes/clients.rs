@@ -19,7 +19,7 @@ async fn an_ephemeral_znode_names_the_client_that_holds_it() {
     assert_eq!(own["znodes"], json!([desk.at("/held")]));
     assert_eq!(own["watches"], 1);
     let over = desk.done("import", json!({ "znodes": [{ "path": desk.at("/held"), "text": "mine" }], "replace": true })).await;
-    assert_eq!((&over["conflicts"], desk.text("/held").await.as_str()), (&json!(1), ""), "no import writes over it");
+    assert_eq!((&over["conflicts"], desk.text("/held").await.as_str()), (&json!(1), ""), "an import must not overwrite an ephemeral");
     edits(&desk.panel).await;
     let page = desk.panel.get(&format!("{}/znodes?path={}", desk.address, desk.at("/held"))).await.text().await.unwrap();
     assert!(page.contains(&session) && page.contains("If this client stops, "), "{page}");
@@ -59,7 +59,7 @@ async fn a_lock_names_who_holds_it_and_who_waits() {
     assert!(at("Holder") < at("_c_f-lock-") && at("_c_f-lock-") < at("Waiting") && at("Waiting") < at("_c_a-lock-"), "{both}");
     drop(first);
     let is_next = async || !queue().await.contains("_c_f-lock-");
-    desk.panel.until("the next one holds it", is_next).await;
+    desk.panel.until("the next client holds the lock", is_next).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -86,5 +86,5 @@ async fn the_rows_of_a_page_are_watched_as_long_as_it_is_open() {
         .until("both are marked", async || news().await["moved"].as_array().is_some_and(|moved| both.iter().all(|one| moved.contains(one))))
         .await;
     drop(stream);
-    desk.panel.until("no watch stays", async || watches().await == 0).await;
+    desk.panel.until("all watches are removed", async || watches().await == 0).await;
 }

@@ -6,7 +6,7 @@ use super::*;
 async fn null_data_survives_every_way_of_writing() {
     let desk = Desk::new("null").await;
     desk.kazoo(&["zk.create(root + '/t')", "zk.create(root + '/t/null', None)", "zk.create(root + '/t/empty', b'')"]).await;
-    desk.panel.until("its member has them", async || desk.znode("/t/empty").await.0 == 200).await;
+    desk.panel.until("the znodes are visible", async || desk.znode("/t/empty").await.0 == 200).await;
     assert_eq!([&desk.znode("/t/null").await.1["data"]["null"], &desk.znode("/t/empty").await.1["data"]["null"]], [true, false]);
 
     desk.done("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copied") })).await;

@@ -242,7 +242,7 @@ impl Machine {
         let (admin, backups) = (program(&panel, "admin", "*").await, format!("/ensembles/{from}/backups"));
         let back_up = async {
             until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-            until("it is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+            until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
         };
         let client = connector().connect(&source.client_address().await).await.unwrap();
         while_locking(&client, &self.desk.at("/t"), back_up).await;
@@ -277,9 +277,10 @@ async fn while_locking(client: &Client, parent: &str, work: impl Future<Output =
 
 /// Retries an idempotent command while the ensemble is unreachable. On a busy machine, opening a session on a new server may time out.
 async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
-    until("the server answers", 120, async || {
+    until("the server responds", 120, async || {
         let (code, output) = command().await;
-        let is_silent = ["ensemble_silent", "can't be read", "no member took", "no answer"].iter().any(|text| output.contains(text));
+        let is_silent =
+            ["ensemble_silent", "can't be read", "no member accepted", "no response", "no answer"].iter().any(|text| output.contains(text));
         assert!(code == 0 || is_silent, "{code} {output}");
         code == 0
     })

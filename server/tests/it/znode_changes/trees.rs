@@ -26,7 +26,7 @@ async fn whoever_has_a_path_finds_that_and_the_way_there_and_nothing_else() {
         let status = async |path: &str| ours.ask("GET", &format!("{}/znode/{asked}={path}", desk.address)).send().await.unwrap().status();
         assert_eq!([status(&own).await, status(&theirs).await], [200, 404], "{asked}");
     }
-    assert_eq!(ours.get(&format!("{}/znode/usage", desk.address)).await.1["total"]["znodes"], 3, "only their own are counted");
+    assert_eq!(ours.get(&format!("{}/znode/usage", desk.address)).await.1["total"]["znodes"], 3, "only znodes in scope are counted");
 
     let person = somebody(&desk.panel, "ours", "editor", &scope).await;
     let page = person.read(&format!("{}/znodes", desk.address)).await;
@@ -146,7 +146,7 @@ async fn a_file_is_checked_on_the_page_and_imported_once_it_was_seen() {
     };
     let (_, checked) = send(&[("file", file), ("to", &to)]).await;
     assert!(checked.contains("2 znodes to create, 0 to replace, 0 unchanged"), "{checked}");
-    assert_eq!(desk.znode("/b").await.0, 404, "nothing is written before it was seen");
+    assert_eq!(desk.znode("/b").await.0, 404, "the preview must not write anything");
     let (_, conflict) = send(&[("file", file), ("to", &desk.at("/a"))]).await;
     assert!(conflict.contains("1 znode to create") && conflict.contains("1 znode with other data will be left alone"), "{conflict}");
     let (_, wrong) = send(&[("file", "{\"path\":\"/x\"}\n{\"path\":\"x\"}")]).await;
@@ -156,7 +156,7 @@ async fn a_file_is_checked_on_the_page_and_imported_once_it_was_seen() {
     assert_eq!([desk.text("/b").await, desk.text("/b/c").await, desk.text("/a").await], ["<b>", "2", "theirs"]);
 
     desk.done("create", json!({ "path": desk.at("/a/only-now") })).await;
-    assert!(send(&[("file", file), ("to", &desk.at("/a"))]).await.1.contains("/a/only-now"), "what the file lacks is listed");
+    assert!(send(&[("file", file), ("to", &desk.at("/a"))]).await.1.contains("/a/only-now"), "znodes missing from the file are listed");
     send(&[("lines", file), ("to", &desk.at("/a")), ("on", &desk.at("/a/c")), ("only", "chosen"), ("reason", "CHG-9")]).await;
     assert_eq!([desk.text("/a").await, desk.text("/a/c").await], ["theirs", "2"]);
 }
@@ -240,7 +240,7 @@ async fn comparison_of_a_very_deep_tree_ends() {
         let (status, piece) = desk.editor.get(&address).await;
         assert_eq!(status, 200, "{piece}");
         differences += piece["items"].as_array().unwrap().len();
-        assert!(differences <= 450, "it started over");
+        assert!(differences <= 450, "the comparison restarted");
         let Some(next) = piece["next"].as_str() else { break };
         cursor = format!("&cursor={next}");
     }

@@ -34,7 +34,7 @@ async fn a_znode_is_written_with_the_version_that_was_read_and_undone_as_long_as
     let (_, audit) = admin.get("/audit?action=write_znode").await;
     let recorded = &audit["items"][0];
     assert_eq!((recorded["reason"].as_str(), recorded["result"].as_str()), (Some("CHG-7"), Some("done")), "{recorded}");
-    assert!(!audit.to_string().contains("three"), "the audit holds nobody's data: {audit}");
+    assert!(!audit.to_string().contains("three"), "the audit must not contain znode data: {audit}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -102,7 +102,7 @@ async fn znodes_are_created_in_every_mode_and_what_is_wrong_names_its_field() {
     assert_eq!(desk.znode("/n-0000000000").await.0, 404);
     desk.done("create", json!({ "path": desk.at("/box"), "mode": "container" })).await;
     let refused = desk.refused("create", json!({ "path": desk.at("/ttl"), "ttlSeconds": 60 })).await;
-    assert!(refused.contains("can't create"), "the servers of this test have no times to live: {refused}");
+    assert!(refused.contains("can't create"), "TTL znodes are disabled on these servers: {refused}");
     assert!(desk.refused("create", json!({ "path": desk.at("/no/parent") })).await.contains("has no parent"));
     for (deed, body, field) in [
         ("create", json!({ "path": "relative" }), "path"),
@@ -206,7 +206,7 @@ async fn a_quota_is_set_counted_by_the_servers_changed_and_taken_away() {
     assert!(desk.refused("quota", json!({ "path": top, "znodes": 8, "version": 0 })).await.contains("has version 1 now"));
     let limit = async || desk.znode("/q").await.1["quota"]["znodes"].clone();
     assert_eq!((limit().await, desk.undo(&changed).await.0, limit().await), (json!(7), 200, json!(1)));
-    assert_eq!(desk.undo(&set).await.0, 409, "somebody wrote since");
+    assert_eq!(desk.undo(&set).await.0, 409, "the quota was changed since");
     let removed = desk.done("quota", json!({ "path": top })).await;
     assert_eq!((limit().await, desk.undo(&removed).await.0, limit().await), (Value::Null, 200, json!(1)));
     assert_eq!(desk.znode("/q").await.1["quota"]["usedZnodes"], 2);

@@ -28,7 +28,7 @@ fn what_cannot_be_used_says_why() {
     assert_eq!(read(key), Err(PemFault::OtherKey));
     assert_eq!(read(&format!("{AUTHORITY}{key}")), Err(PemFault::OtherKey));
     assert_eq!(read(&format!("{certificates}{ENCRYPTED}")), Err(PemFault::EncryptedKey));
-    assert_eq!(read(&format!("{own}{key}")), Err(PemFault::NoAuthority), "nobody else's is signed by one's own");
+    assert_eq!(read(&format!("{own}{key}")), Err(PemFault::NoAuthority), "the client certificate is not a CA");
     let broken = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
     assert_eq!(read(&format!("{AUTHORITY}{broken}")), Err(PemFault::BadKey));
 }

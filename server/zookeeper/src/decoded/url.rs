@@ -64,7 +64,7 @@ mod tests {
         for unasked in [&b""[..], b"10.0.0.7"] {
             assert_eq!(of_name(&path, unasked).as_deref(), Some(TOLD));
         }
-        assert_eq!(of_name(&path, b"{}"), None, "data of its own comes first");
+        assert_eq!(of_name(&path, b"{}"), None, "real data takes precedence over the name");
         assert_eq!(of_data("/a", PROVIDER.as_bytes()).as_deref(), Some(TOLD));
     }
 

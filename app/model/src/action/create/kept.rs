@@ -62,8 +62,8 @@ mod tests {
         };
         assert_eq!(kept(&["data-zk-0", "data-zk-1", "data-zk-2"]).members(), Some(3));
         assert_eq!(kept(&["data-zk-0"]).members(), Some(1));
-        assert_eq!(kept(&["data-zk-0", "data-zk-1"]).members(), None, "no ensemble of two is made");
-        assert_eq!(kept(&["data-zk-0", "data-zk-2", "data-zk-3"]).members(), None, "one lacks");
+        assert_eq!(kept(&["data-zk-0", "data-zk-1"]).members(), None, "two is not a valid size");
+        assert_eq!(kept(&["data-zk-0", "data-zk-2", "data-zk-3"]).members(), None, "a volume is missing");
     }
 
     #[test]

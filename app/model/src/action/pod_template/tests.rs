@@ -50,9 +50,13 @@ fn what_is_not_another_value_is_no_change() {
 #[test]
 fn values_are_written_in_their_plain_form() {
     assert_eq!(changed("cpu", "0.5").as_deref(), Some("500m"));
-    assert_eq!(changed("labels", "").as_deref(), None, "all of them go");
+    assert_eq!(changed("labels", "").as_deref(), None, "all labels are removed");
     assert_eq!(changed("labels", "  z = 1 \n\na=\n").as_deref(), Some("a=\nz=1"));
-    assert_eq!(changed("nodeSelector", "kubernetes.io/os=linux").as_deref(), Some("kubernetes.io/os=linux"), "anybody may select by it");
+    assert_eq!(
+        changed("nodeSelector", "kubernetes.io/os=linux").as_deref(),
+        Some("kubernetes.io/os=linux"),
+        "selectors can use reserved keys"
+    );
     assert_eq!(changed("annotations", "a.b/c=any text, {{ even }} this").as_deref(), Some("a.b/c=any text, {{ even }} this"));
     let tolerations = "b=1:NoSchedule\n*\na:NoExecute for 300s";
     assert_eq!(changed("tolerations", tolerations).as_deref(), Some("*\na:NoExecute for 300s\nb=1:NoSchedule"));
@@ -65,7 +69,7 @@ fn what_is_wrong_is_told_at_its_field() {
     assert_eq!(fault(own, "memory", "1Mi"), FieldFault::TooSmall { least: "192Mi".into() });
     assert_eq!(fault(own, "heapMb", "+300"), FieldFault::NotANumber { value: "+300".into() });
     assert_eq!(fault(own, "heapMb", "400"), FieldFault::HeapTooLarge { most_mb: 384 });
-    assert_eq!(fault(own, "memory", "300Mi"), FieldFault::HeapTooLarge { most_mb: 225 }, "the heap stays, and does not fit any more");
+    assert_eq!(fault(own, "memory", "300Mi"), FieldFault::HeapTooLarge { most_mb: 225 }, "the unchanged heap no longer fits");
     assert_eq!(fault(own, "antiAffinity", "always"), FieldFault::NotOffered { value: "always".into() });
     assert_eq!(told("cpu", ""), PodFault::Needed);
     assert_eq!(told("labels", "team"), PodFault::NotAPair { line: "team".into() });
@@ -103,14 +107,14 @@ fn what_a_template_could_misread_and_what_a_platform_would_keep_is_refused() {
         );
     }
     assert_eq!(fault(platform, "labels", "team=a"), FieldFault::Pod(PodFault::Stays { line: "tier=1".into() }));
-    assert!(form(&[("labels", "team=b\ntier=1")]).changes(platform, &present(), &[]).is_ok(), "another value can be written");
+    assert!(form(&[("labels", "team=b\ntier=1")]).changes(platform, &present(), &[]).is_ok(), "a value can be overwritten");
 }
 
 #[test]
 fn of_lines_only_those_that_change_are_looked_for() {
     let change = PodChange { key: PodKey::Tolerations, before: Some("a".into()), after: Some("b".into()) };
     assert!(change.is_in(&values(&[(PodKey::Tolerations, "b\nnode.kubernetes.io/not-ready:NoExecute for 300s")])));
-    assert!(!change.is_in(&values(&[(PodKey::Tolerations, "a\nb")])), "what shall go is still there");
+    assert!(!change.is_in(&values(&[(PodKey::Tolerations, "a\nb")])), "the removed line is still present");
     assert!(!change.is_in(&PodValues::new()));
     let memory = PodChange { key: PodKey::Memory, before: None, after: Some("1Gi".into()) };
     assert!(memory.is_in(&values(&[(PodKey::Memory, "1024Mi")])));

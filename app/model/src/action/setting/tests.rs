@@ -83,7 +83,7 @@ fn every_parameter_of_the_package_can_be_changed() {
     assert_eq!(fault(home, "quorumListenOnAllIPs", "yes"), SettingFault::NotOneOf { words: vec!["true".into(), "false".into()] });
     assert_eq!(fault(SettingsHome::Pravega, "skipACL", "no"), SettingFault::Ignored, "its operator always writes yes");
     let own = PresentSetting::all(SettingsHome::ConfigMap, &Values::new());
-    assert!(own.iter().all(|setting| setting.key.key() != "skipACL"), "members of this panel check every ACL");
+    assert!(own.iter().all(|setting| setting.key.key() != "skipACL"), "members that Menagerie creates always check ACLs");
 }
 
 #[test]

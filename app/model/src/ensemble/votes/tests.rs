@@ -39,7 +39,7 @@ fn groups_need_a_majority_in_a_majority_of_them() {
     let votes = grouped();
     assert!(votes.hold(&[1, 2]) && !votes.hold(&[3, 4, 5]));
     assert_eq!(votes.survive(&[1, 2, 3, 4, 5]), Some(1));
-    assert!(votes.need(&[2, 3, 4, 5], 2), "while voter 1 is away, voter 2 may not go");
+    assert!(votes.need(&[2, 3, 4, 5], 2), "voter 2 is critical while voter 1 is down");
     assert!(!votes.need(&[2, 3, 4, 5], 5));
 }
 

@@ -62,7 +62,7 @@ fn nothing_is_taken_away_that_somebody_names() {
     ] {
         assert_eq!(used(deed, state), ["orders/zk-0"], "{deed:?} {state:?}");
     }
-    assert!(used(PackageDeed::Enable, PackageState::Disabled).is_empty(), "enabling takes nothing from its own users");
+    assert!(used(PackageDeed::Enable, PackageState::Disabled).is_empty(), "users don't block enabling");
     let mut operators = row("zookeeper-1", PackageState::Disabled, 0);
     operators.operators = vec!["middleware-operator/zk-operator".into()];
     let by = vec!["middleware-operator/zk-operator".to_owned()];
@@ -77,11 +77,11 @@ fn healing_removes_the_failed_one_and_enables_the_one_that_served() {
     assert_eq!((healed.heir(), healed.obstacle.clone()), (Some("zookeeper-1.3.1-1.0.10"), None));
     assert_eq!(healed.writes[0], PackageWrite::Delete { secret: "zookeeper-1.3.1-9.9.9".into() });
     let healed = plan(vec![failed(), disabled("1.3.1-1.0.0", 2), disabled("1.3.1-1.0.10", 1)], PackageDeed::Heal);
-    assert_eq!(healed.heir(), Some("zookeeper-1.3.1-1.0.0"), "nothing says which one served");
+    assert_eq!(healed.heir(), Some("zookeeper-1.3.1-1.0.0"), "the most used package wins if the previous one is unknown");
     let taken = |version: &str, users, replaced| PackageRow { replaced: Some(replaced), ..disabled(version, users) };
     let healed =
         plan(vec![failed(), taken("1.3.1-1.0.0", 2, 40), taken("1.3.1-1.0.1", 0, 41), disabled("1.3.1-1.0.10", 3)], PackageDeed::Heal);
-    assert_eq!(healed.heir(), Some("zookeeper-1.3.1-1.0.1"), "its install took that one away, whoever names others");
+    assert_eq!(healed.heir(), Some("zookeeper-1.3.1-1.0.1"), "the most recently replaced package wins, regardless of users");
     assert_eq!(plan(vec![failed()], PackageDeed::Heal).obstacle, Some(PackageObstacle::NothingElse));
 }
 
@@ -98,13 +98,13 @@ fn no_package_that_could_not_be_installed_is_left_to_take_away_another() {
     let take_back = || PackageWrite::TakeBack { secret: "zookeeper-9".into() };
     let install = || PackageWrite::Annotate { secret: "zookeeper-1".into(), annotation: "middleware.cn/install=true".into() };
     let enable = plan(vec![good(PackageState::Disabled), failed(0)], PackageDeed::Enable);
-    assert_eq!((enable.writes, enable.obstacle), (vec![take_back(), install()], None), "before the good one is enabled");
+    assert_eq!((enable.writes, enable.obstacle), (vec![take_back(), install()], None), "the failed install is cancelled first");
     let known = PackageRow { is_retried: false, ..failed(0) };
-    assert_eq!(plan(vec![good(PackageState::Disabled), known], PackageDeed::Enable).writes, [install()], "nothing tries it again");
+    assert_eq!(plan(vec![good(PackageState::Disabled), known], PackageDeed::Enable).writes, [install()], "there is no retry to cancel");
 
     let used = plan(vec![failed(1), good(PackageState::Disabled)], PackageDeed::Heal);
-    assert_eq!((used.writes, used.obstacle), (vec![take_back(), install()], None), "those who name it keep its Secret");
+    assert_eq!((used.writes, used.obstacle), (vec![take_back(), install()], None), "a used package keeps its Secret");
     let beside = plan(vec![failed(0), good(PackageState::Enabled)], PackageDeed::Heal);
     let delete = PackageWrite::Delete { secret: "zookeeper-9".into() };
-    assert_eq!((beside.writes, beside.obstacle), (vec![delete], None), "who serves goes on serving");
+    assert_eq!((beside.writes, beside.obstacle), (vec![delete], None), "the enabled package is untouched");
 }

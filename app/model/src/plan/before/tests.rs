@@ -56,7 +56,7 @@ fn a_restart_that_would_be_an_upgrade_is_told_as_one_and_is_nobodys_by_the_way()
     };
     let both = || vec![changed("zk-0", &image, false), changed("zk-1", &image, false), pod("zk-2")];
     assert_eq!(told(both(), false), [(GuardOutcome::Blocks, 2)]);
-    assert_eq!(told(both(), true), [(GuardOutcome::Warns, 2)], "an upgrade of ours that was ended half way is finished by a restart");
+    assert_eq!(told(both(), true), [(GuardOutcome::Warns, 2)], "a restart completes Menagerie's own aborted upgrade");
     assert_eq!(told(vec![changed("zk-0", &None, true)], false), [(GuardOutcome::Blocks, 1)]);
     assert_eq!(told(vec![changed("zk-0", &None, false)], false), [(GuardOutcome::Warns, 1)]);
 }

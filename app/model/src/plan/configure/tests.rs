@@ -85,9 +85,9 @@ fn other_settings_may_follow_those_by_which_the_first_member_did_not_come_up() {
     let tried = ensemble(3).led_by(2).tried_settings(1, short.clone());
     let back = tried.configure(&[change(SettingKey::InitLimit, "1", "30")], false);
     assert_eq!(back.obstacle(), None, "{:?}", back.guards);
-    assert_eq!(words(&back)[2], "restart 1", "the one that is out goes first");
+    assert_eq!(words(&back)[2], "restart 1", "the down member restarts first");
     let early = ensemble(3).led_by(2).tried_settings(1, vec![]);
-    assert_eq!(early.configure(&sync(), false).obstacle(), None, "an earlier release noted no values");
+    assert_eq!(early.configure(&sync(), false).obstacle(), None, "an earlier release recorded no values");
     let two = ensemble(5).led_by(3).tried_settings(1, short).down(2);
     let plan = two.configure(&sync(), false);
     assert!(matches!(plan.obstacle(), Some(GuardFact::VoterDown { .. })), "{:?}", plan.guards);
@@ -99,7 +99,7 @@ fn another_value_is_another_plan() {
     let base = essence(&sync(), false);
     assert_ne!(essence(&sync(), true), base);
     assert_ne!(essence(&[change(SettingKey::SyncLimit, "10", "13")], false), base);
-    assert_ne!(essence(&[change(SettingKey::SyncLimit, "11", "12")], false), base, "somebody changed it meanwhile");
+    assert_ne!(essence(&[change(SettingKey::SyncLimit, "11", "12")], false), base, "changed concurrently");
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn settings_that_nobody_would_pass_on_alone_are_not_written() {
         let troubled = ensemble(3).run_by_an_operator().troubled(trouble.clone());
         let fact = GuardFact::OwnerTroubled { trouble };
         assert_eq!(troubled.configure(&sync(), true).obstacle(), Some(&fact));
-        assert_eq!(troubled.scale(5).obstacle(), Some(&fact), "nor is a size");
+        assert_eq!(troubled.scale(5).obstacle(), Some(&fact), "scaling is blocked too");
     }
     let object = "ZookeeperCluster orders".into();
     let said_only = OwnerTrouble::SettingsOverridden { object, keys: vec!["tickTime".into()] };

@@ -68,7 +68,7 @@ mod tests {
             });
             assert_eq!(told, least.map(|least| (crate::plan::GuardOutcome::Blocks, least)), "{from} to {to}");
         }
-        assert_eq!(of("2000", "10", &[change(SettingKey::SnapCount, "1", "2")], u64::MAX), [], "what is not touched is not judged");
+        assert_eq!(of("2000", "10", &[change(SettingKey::SnapCount, "1", "2")], u64::MAX), [], "unchanged settings aren't checked");
     }
 
     #[test]

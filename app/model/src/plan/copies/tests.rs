@@ -87,7 +87,7 @@ fn a_smaller_ensemble_keeps_a_copy_on_a_volume_where_there_was_one() {
     assert_eq!(said(&ensemble(3).scale(1)), '-');
     assert_eq!(said(&of(3, &stays).keeping(1, &leaves).scale(1)), 'B');
     assert_eq!(said(&of(3, &stays).keeping(1, &Place::Pod).scale(1)), 'B');
-    assert_eq!(said(&of(3, &Place::Pod).scale(1)), '-', "there was none before");
+    assert_eq!(said(&of(3, &Place::Pod).scale(1)), '-', "no durable copy existed before");
     assert_eq!(said(&of(5, &stays).keeping(1, &leaves).scale(3)), '-', "two others stay");
 }
 
@@ -104,7 +104,7 @@ fn what_is_lost_is_never_called_kept() {
     let kept = |example: Example| example.delete(false).guards.into_iter().any(|guard| matches!(guard.fact, GuardFact::VolumesKept { .. }));
     let [stays, leaves, ..] = places();
     assert!(kept(of(3, &stays)));
-    assert!(!kept(of(3, &Place::Pod)), "the claims stay, and hold nothing");
+    assert!(!kept(of(3, &Place::Pod)), "the retained claims hold no data");
     assert!(!kept(of(1, &leaves)));
 }
 

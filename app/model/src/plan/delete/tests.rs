@@ -75,7 +75,7 @@ fn without_its_package_a_deletion_would_never_end() {
     let plan = ensemble(3).run_by_an_operator().troubled(gone.clone()).delete(true);
     assert_eq!(plan.obstacle(), Some(&GuardFact::OwnerTroubled { trouble: gone }));
     let broken = OwnerTrouble::NoStatefulSet { object: "Middleware orders".into() };
-    assert_eq!(ensemble(3).run_by_an_operator().troubled(broken).delete(true).obstacle(), None, "what is only broken can go");
+    assert_eq!(ensemble(3).run_by_an_operator().troubled(broken).delete(true).obstacle(), None, "other problems don't block");
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn an_operator_that_still_adds_or_removes_members_is_left_alone() {
     for plan in [settled().restart(), settled().restart_by(RestartBy::Owner), settled().scale(7)] {
         assert_eq!(plan.obstacle(), None);
     }
-    assert_eq!(ensemble(5).without_a_vote(5).restart().obstacle(), None, "our own layout has observers, which are no change of size");
+    assert_eq!(ensemble(5).without_a_vote(5).restart().obstacle(), None, "without an operator, an observer doesn't block");
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn the_template_is_written_first_and_then_the_members_restart_the_leader_last() 
             removed("metadata.labels: team=a"),
             added("metadata.labels: team=b"),
         ],
-        "what stays is not in it"
+        "unchanged lines are left out"
     );
     assert_eq!((plan.writes[0].object.as_str(), plan.writes[0].step), ("StatefulSet prod/orders", 1));
 }
@@ -89,8 +89,8 @@ fn what_may_leave_a_pod_without_a_node_is_told_with_its_numbers() {
         plan.guards.iter().find(|guard| matches!(guard.fact, GuardFact::MembersApart { .. })).map(|guard| guard.outcome)
     };
     assert_eq!(apart(1, "required_hostname"), Some(GuardOutcome::Warns));
-    assert_eq!(apart(3, "required_hostname"), Some(GuardOutcome::Passes), "they are apart already");
-    assert_eq!(apart(3, "required_zone"), Some(GuardOutcome::Warns), "in which zones they are nobody here knows");
+    assert_eq!(apart(3, "required_hostname"), Some(GuardOutcome::Passes), "already on separate nodes");
+    assert_eq!(apart(3, "required_zone"), Some(GuardOutcome::Warns), "the zones are unknown");
     assert_eq!(apart(1, "off"), None);
 }
 
@@ -102,10 +102,10 @@ fn a_member_that_no_node_takes_is_healed_first_by_another_template() {
     assert!(warned(&plan).contains(&&GuardFact::VoterRestartsFirst { myid: 2 }));
     assert_eq!(words(&plan)[2], "restart 2");
     let alone = ensemble(1).unplaced(1).pod_template(&back);
-    assert_eq!(alone.obstacle(), None, "of one member there is nobody to lead: {:?}", alone.guards);
+    assert_eq!(alone.obstacle(), None, "a single member needs no leader: {:?}", alone.guards);
     let rolling = Finding::RolloutRunning { updated: 1, replicas: 3 };
     let plan = ensemble(3).run_by_an_operator().finding(rolling.clone()).unplaced(3).pod_template(&heap());
-    assert_eq!(plan.obstacle(), None, "the rollout waits for that very pod: {:?}", plan.guards);
+    assert_eq!(plan.obstacle(), None, "the rollout waits for this pod: {:?}", plan.guards);
     let two = ensemble(5).unplaced(2).unplaced(3).pod_template(&back);
     assert!(matches!(two.obstacle(), Some(GuardFact::VoterDown { .. })));
     assert!(ensemble(3).run_by_an_operator().finding(rolling).pod_template(&heap()).obstacle().is_some());
@@ -119,10 +119,10 @@ fn a_member_that_no_node_takes_is_healed_first_by_another_template() {
 fn two_that_are_out_are_healed_where_that_costs_no_third() {
     let may = |example: Example| example.pod_template(&heap()).obstacle().is_none();
     let out = |other: MyId| ensemble(5).led_by(2).unplaced(1).unplaced(other);
-    assert!(may(out(3).run_by_an_operator()), "by order nobody is taken away while any is out");
+    assert!(may(out(3).run_by_an_operator()), "an ordered rollout deletes no pod while any is down");
     assert!(may(out(5).run_by_stackable()), "the highest goes first, and three of five are left when the next one does");
-    assert!(!may(out(3).run_by_stackable()), "the highest serves, and would be the third");
-    assert!(!may(out(5)), "of our own members the panel replaces one at a time");
+    assert!(!may(out(3).run_by_stackable()), "the highest would be the third voter down");
+    assert!(!may(out(5)), "Menagerie replaces one member at a time");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn each_obstacle_is_named() {
 fn another_value_is_another_plan() {
     let essence = |changes: &[PodChange]| serde_json::to_string(&ensemble(3).pod_template(changes).essence()).unwrap();
     assert_ne!(essence(&heap()), essence(&[change(PodKey::HeapMb, "256", "301")]));
-    assert_ne!(essence(&heap()), essence(&[change(PodKey::HeapMb, "255", "300")]), "somebody changed it meanwhile");
+    assert_ne!(essence(&heap()), essence(&[change(PodKey::HeapMb, "255", "300")]), "changed concurrently");
 }
 
 #[test]
@@ -187,11 +187,7 @@ fn members_that_must_be_apart_need_a_place_each_among_the_nodes_that_take_them()
     assert_eq!(apart(vec![pool; 2], "required_hostname"), Some((GuardOutcome::Warns, Some(2))));
     assert_eq!(apart(vec![Node::labelled(&[]); 3], "required_hostname"), Some((GuardOutcome::Passes, Some(3))));
     assert_eq!(apart(vec![zone("a"), zone("b"), zone("b")], "required_zone"), Some((GuardOutcome::Blocks, Some(2))));
-    assert_eq!(
-        apart(vec![Node::labelled(&[]); 3], "required_zone"),
-        Some((GuardOutcome::Warns, None)),
-        "in which zones they are nobody says"
-    );
+    assert_eq!(apart(vec![Node::labelled(&[]); 3], "required_zone"), Some((GuardOutcome::Warns, None)), "the nodes have no zone labels");
     assert_eq!(apart(vec![Node::labelled(&[])], "preferred"), None);
 }
 
@@ -201,8 +197,8 @@ fn who_is_out_while_an_operators_pods_are_replaced_may_be_another_than_when_it_w
     let election = ensemble(3).led_by(3).run_by_an_operator().not_serving(2);
     let plan = election.pod_template(&heap());
     assert_eq!(first(&plan, &election), Some(2));
-    assert_eq!(first(&plan, &ensemble(3).led_by(3).down(1)), Some(1), "it had led, and the others follow the next leader by now");
-    assert_eq!(first(&plan, &ensemble(3)), None, "all serve, and nobody is taken away before Kubernetes does it");
+    assert_eq!(first(&plan, &ensemble(3).led_by(3).down(1)), Some(1), "the former leader is down");
+    assert_eq!(first(&plan, &ensemble(3)), None, "all serve until Kubernetes deletes a pod");
     let own = ensemble(3).led_by(3).not_serving(2).pod_template(&heap());
-    assert_eq!(first(&own, &ensemble(3).led_by(3).down(1)), Some(2), "the panel takes whom the plan names");
+    assert_eq!(first(&own, &ensemble(3).led_by(3).down(1)), Some(2), "a direct restart follows the plan");
 }

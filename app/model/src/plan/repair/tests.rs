@@ -39,7 +39,7 @@ fn the_image_and_the_status_are_put_right_before_the_pod_that_cannot_start_is_re
     let plan = half_upgraded().troubled(failed()).repair();
     let steps = [&format!("back to {GOOD}"), "clear ZookeeperCluster orders", "restart 3", "await 3"];
     assert_eq!(words(&plan), steps);
-    assert_eq!(plan.verdict, PlanVerdict::Warned, "the voter that does not serve is named");
+    assert_eq!(plan.verdict, PlanVerdict::Warned, "the down voter causes a warning");
     assert_eq!(plan.writes[0].lines.last(), Some(&DiffLine::Added("    tag: 3.8.4".into())));
 }
 
@@ -61,12 +61,12 @@ fn each_obstacle_is_named() {
     let mut alone = half_upgraded().troubled(failed());
     alone.status.members.truncate(3);
     alone.status.members.drain(..2);
-    assert!(alone.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "nobody serves with another image");
+    assert!(alone.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "no member is serving");
     let mut mixed = half_upgraded().troubled(failed());
     if let Some(facts) = &mut mixed.status.members[1].facts {
         facts.image = Some("zookeeper:3.7.2".into());
     }
-    assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "two images could be meant");
+    assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::ImageBefore { image: None })), "the image is ambiguous");
     let another = half_upgraded().troubled(failed()).down(2);
     let down = |guard: &Guard| guard.outcome == GuardOutcome::Blocks && matches!(guard.fact, GuardFact::VoterDown { myid: 2, .. });
     assert!(another.repair().guards.iter().any(down), "{:?}", another.repair().guards);

@@ -12,7 +12,7 @@ fn what_is_left_of_a_lost_member_goes_and_the_others_fill_its_successor() {
     let plan = ensemble(3).down(2).replace(2);
     assert_eq!(words(&plan), ["check", "replace 2", "watch"]);
     let gone: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
-    assert_eq!(gone, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the claim first, or the new pod could have it");
+    assert_eq!(gone, ["PersistentVolumeClaim prod/data-orders-1", "Pod prod/orders-1"], "the new pod must not get the old claim");
     assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
     assert_eq!(plan.verdict, PlanVerdict::Warned, "its data is deleted");
 }
@@ -34,7 +34,7 @@ fn the_others_must_hold_a_quorum_under_one_leader() {
         assert_eq!(obstacle(&example.situation(), myid), fact);
     }
     let alone = ensemble(1).down(1).replace(1);
-    assert!(alone.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "nobody has its data");
+    assert!(alone.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
     let differs = Finding::ZnodeCountDiffers { myid: 3, znodes: 1, leader_znodes: 900 };
     assert!(matches!(ensemble(3).down(2).finding(differs).replace(2).obstacle(), Some(GuardFact::DataDiffers { .. })));
 }
@@ -47,14 +47,14 @@ fn the_one_whose_data_differs_gets_that_of_the_others_although_it_serves() {
     assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
     assert!(plan.guards.contains(&Guard::warns(GuardFact::OneDiffers { myid: 3 })));
     assert_eq!(candidate(&odd.situation()), Some(3));
-    assert!(matches!(odd.replace(2).obstacle(), Some(GuardFact::DataDiffers { myid: 3 })), "it is no way to lose a good one");
+    assert!(matches!(odd.replace(2).obstacle(), Some(GuardFact::DataDiffers { myid: 3 })), "a good copy is protected");
     // The leader has diverged if all others differ from it in the same way.
     let leader = ensemble(3).led_by(1).finding(differs(2)).finding(differs(3));
     assert_eq!((leader.replace(1).obstacle(), candidate(&leader.situation())), (None, Some(1)));
     assert!(matches!(leader.replace(3).obstacle(), Some(GuardFact::DataDiffers { .. })));
     let count = |myid, znodes| Finding::ZnodeCountDiffers { myid, znodes, leader_znodes: 900 };
     let three = ensemble(3).led_by(1).finding(count(2, 5)).finding(count(3, 6));
-    assert!((1..=3).all(|myid| three.replace(myid).obstacle().is_some()), "nobody agrees with anybody");
+    assert!((1..=3).all(|myid| three.replace(myid).obstacle().is_some()), "no two members agree");
     // The remaining voter has no quorum on its own.
     assert!(ensemble(2).led_by(1).finding(differs(2)).replace(2).obstacle().is_some());
 }
@@ -82,8 +82,8 @@ fn a_member_whose_volume_is_lost_is_replaced_although_it_still_serves() {
     }
     assert_eq!(lost.replace(3).obstacle(), None);
     assert_eq!(candidate(&lost.situation()), Some(3));
-    assert_eq!(candidate(&ensemble(3).situation()), None, "nothing is offered while all is well");
-    assert_eq!(candidate(&ensemble(3).by_template("a").tried(2, "b").situation()), None, "one that only tried a template is repaired");
+    assert_eq!(candidate(&ensemble(3).situation()), None, "a healthy ensemble has no candidate");
+    assert_eq!(candidate(&ensemble(3).by_template("a").tried(2, "b").situation()), None, "a failed template needs a repair instead");
 }
 
 #[test]

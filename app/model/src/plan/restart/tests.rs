@@ -84,7 +84,7 @@ fn on_delete_is_told_and_does_not_warn_and_what_waits_for_a_restart_does_not_blo
     assert_eq!(of_others.obstacle(), None);
     let told = |plan: &Plan| plan.guards.iter().find(|g| matches!(g.fact, GuardFact::UpdateStrategy { .. })).map(|g| g.outcome);
     assert_eq!(told(&of_others), Some(GuardOutcome::Passes));
-    assert_eq!(told(&ensemble(3).on_delete().restart()), None, "our own layout is meant to have it");
+    assert_eq!(told(&ensemble(3).on_delete().restart()), None, "expected on Menagerie's own StatefulSets");
 }
 
 /// Returns every ensemble of three to seven voters, with every leader and with at most one member in each abnormal state.
@@ -120,7 +120,7 @@ fn no_step_of_a_plan_that_may_be_asked_for_leaves_fewer_serving_voters_than_need
         let leader_at = words(&plan).iter().position(|w| w.ends_with("leader")).unwrap();
         assert_eq!(leader_at, plan.steps.len() - 2, "the leader is the last to restart");
     }
-    assert!(asked > 200, "{asked} plans were looked at");
+    assert!(asked > 200, "{asked} plans were checked");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_member_whose_weight_alone_decides_stops_the_ensemble_and_the_plan_says_so()
     let plan = ensemble(3).led_by(3).weighing(heavy()).restart();
     let stops = GuardFact::QuorumStops { pods: vec!["orders-0".into()] };
     let warned: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
-    assert_eq!(warned, [&stops], "never that writes pause for two seconds");
+    assert_eq!(warned, [&stops], "an outage must not be reported as a short pause");
     assert_eq!(words(&plan)[1..4], ["restart 1", "restart 2", "restart 3 leader"]);
     assert_eq!([1, 2, 3].map(|step| plan.steps[step].during.survives()), [None, Some(0), Some(0)]);
     assert!(plan.stops_for(&ensemble(3).status.members[0]) && !plan.stops_for(&ensemble(3).status.members[1]));
@@ -154,14 +154,14 @@ fn groups_that_survive_any_one_loss_are_restarted_as_usual() {
     let plan = ensemble(5).weighing(groups.clone()).restart();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::WritesPause { seconds: 2 })));
     assert!(plan.steps.iter().all(|planned| planned.during.holds()));
-    assert!(ensemble(5).weighing(groups).down(1).status.needs(2), "voter 2 may not go while voter 1 is away");
+    assert!(ensemble(5).weighing(groups).down(1).status.needs(2), "voter 2 is needed while voter 1 is down");
 }
 
 #[test]
 fn a_voter_whose_pod_is_ending_counts_as_lost_although_it_answers() {
     let plan = ensemble(3).ending(3).restart();
     assert_eq!(*blocked_by(&plan), GuardFact::VoterDown { myid: 3, cause: Some(DownCause::Terminating) });
-    assert!(ensemble(3).ending(3).status.needs(1), "of the two that go on both are needed");
+    assert!(ensemble(3).ending(3).status.needs(1), "both remaining voters are needed");
 }
 
 #[test]
@@ -229,8 +229,8 @@ fn a_release_that_loses_writes_when_members_restart_is_told_before_they_do() {
     let told = |plan: &Plan| plan.guards.contains(&Guard::warns(GuardFact::ReleaseFlawed { version: "3.7.2".into() }));
     assert!(told(&runs(3, "3.7.2").restart()));
     assert!(told(&runs(3, "3.7.2").scale(1)));
-    assert!(!told(&runs(1, "3.7.2").restart()), "nobody syncs with anybody");
-    assert!(!told(&runs(3, "3.7.0").restart()), "what is known against it is another thing");
+    assert!(!told(&runs(1, "3.7.2").restart()), "a single member never syncs");
+    assert!(!told(&runs(3, "3.7.0").restart()), "its known issue is unrelated");
 }
 
 #[test]

@@ -119,7 +119,7 @@ fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_
             let voters = planned.during.voters.len();
             assert!(planned.during.quorum().holds(), "{:?} leaves {:?}", planned.step, planned.during);
             assert!(voters == from || voters == usize::from(to), "{voters} voters between {from} and {to}, in {:?}", planned.step);
-            assert!(from == 2 || plan.may_rest_after(index), "people are held back after {:?}", planned.step);
+            assert!(from == 2 || plan.may_rest_after(index), "can't pause after {:?}", planned.step);
             changes += usize::from(planned.step.votes().is_some());
         }
         assert!(changes <= 1, "{changes} reconfigs from {from} to {to}");
@@ -127,7 +127,7 @@ fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_
         assert_eq!(plan.after.observers.len(), 0);
         assert_eq!(plan.after.voters.iter().filter(|cell| **cell == crate::Cell::Leader).count(), 1);
     }
-    assert!(asked > 300, "{asked} plans were looked at");
+    assert!(asked > 300, "{asked} plans were checked");
 }
 
 #[test]

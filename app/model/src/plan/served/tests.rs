@@ -17,7 +17,7 @@ fn the_revision_by_which_members_serve_is_noted_once_and_again_when_a_newer_one_
     let told = |revision: &str| Some(News { revision: Some(revision.into()), settings: false });
     assert_eq!(news(&ensemble(3).by_template("a")), told("a"));
     assert_eq!(news(&ensemble(3).by_template("a").noted("a")), None);
-    assert_eq!(news(&ensemble(3).by_template("a").noted("a").tried(1, "b")), None, "what did not come up is not noted");
+    assert_eq!(news(&ensemble(3).by_template("a").noted("a").tried(1, "b")), None, "a failed revision isn't recorded");
     assert_eq!(news(&ensemble(3).by_template("b").noted("a")), told("b"));
     assert_eq!(news(&ensemble(3).by_template("a").other_layout()), None);
 }
@@ -28,5 +28,5 @@ fn a_setting_that_is_written_twice_keeps_the_value_by_which_members_served() {
     let twice = served.waiting_with(&[change(SettingKey::InitLimit, "1", "2"), change(SettingKey::SyncLimit, "10", "12")]);
     assert_eq!(twice, [change(SettingKey::InitLimit, "30", "2"), change(SettingKey::SyncLimit, "10", "12")]);
     let back = Served { settings: served.waiting_with(&[change(SettingKey::InitLimit, "1", "30")]), ..Served::default() };
-    assert_eq!(back.untried(&[]), [], "what is as it was has served");
+    assert_eq!(back.untried(&[]), [], "a reverted value counts as verified");
 }

@@ -14,7 +14,7 @@ fn all_members_end_by_one_order_and_their_places_are_kept() {
     let plan = ensemble(3).stop();
     assert_eq!(words(&plan), ["stop 3 of StatefulSet orders"]);
     assert_eq!(plan.after.voters, [Cell::Stopped; 3]);
-    assert_eq!(plan.verdict, PlanVerdict::Warned, "nobody serves afterwards");
+    assert_eq!(plan.verdict, PlanVerdict::Warned, "no member serves afterwards");
     let kept = GuardFact::VolumesKept { claims: ["data-orders-0", "data-orders-1", "data-orders-2"].map(str::to_owned).to_vec() };
     assert!(plan.guards.iter().any(|guard| guard.fact == kept && guard.outcome == GuardOutcome::Passes));
 }
@@ -41,7 +41,7 @@ fn voters_that_somebody_scaled_away_beside_the_panel_come_back_with_the_others()
 
     let mut gap = ensemble(5).scaled_beside(3);
     gap.status.spare_volumes.retain(|spare| spare.volume.claim != "data-orders-3");
-    assert_eq!(words(&gap.stop()), ["stop 3 of StatefulSet orders"], "the volumes of five would be waited for in vain");
+    assert_eq!(words(&gap.stop()), ["stop 3 of StatefulSet orders"], "the count ends at the first missing volume");
 }
 
 #[test]
@@ -75,8 +75,8 @@ fn what_has_served_on_no_member_does_not_become_everybodys() {
     assert_eq!(ensemble(1).by_template("a").tried(1, "b").stop().obstacle().cloned(), never(Untried::Template));
     let short = SettingChange { key: SettingKey::InitLimit, before: Some("30".into()), after: Some("1".into()) };
     assert_eq!(ensemble(3).tried_settings(1, vec![short]).stop().obstacle().cloned(), never(Untried::Settings));
-    assert_eq!(ensemble(3).by_template("a").down(1).stop().obstacle(), None, "one that is down for another reason");
-    assert_eq!(ensemble(3).by_template("b").noted("a").stop().obstacle(), None, "all serve by the newest");
+    assert_eq!(ensemble(3).by_template("a").down(1).stop().obstacle(), None, "down for another reason");
+    assert_eq!(ensemble(3).by_template("b").noted("a").stop().obstacle(), None, "the newest revision is verified");
 }
 
 #[test]

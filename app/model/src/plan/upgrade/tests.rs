@@ -20,7 +20,7 @@ fn target_of(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
 fn the_image_is_written_and_then_members_restart_one_by_one_and_the_leader_last() {
     let plan = ensemble(3).on("3.8.4").led_by(2).upgrade("3.9.4");
     assert_eq!(words(&plan), ["check", NEW, "restart 1", "restart 3", "restart 2 leader", "watch"]);
-    assert_eq!(plan.verdict, PlanVerdict::Warned, "an election is told");
+    assert_eq!(plan.verdict, PlanVerdict::Warned, "the election causes a warning");
     assert!(plan.writes[0].lines.contains(&DiffLine::Added("    type: OnDelete".into())));
     assert!(plan.steps.iter().all(|planned| planned.during.quorum().holds()));
 }
@@ -97,7 +97,7 @@ fn each_obstacle_is_named() {
         assert_eq!(obstacle(&example.situation()), Some(fact));
     }
     let lost = ensemble(3).on("3.8.4").not_serving(2).upgrade("3.9.4");
-    assert!(matches!(lost.obstacle(), Some(GuardFact::VoterDown { myid: 2, .. })), "nobody is spared");
+    assert!(matches!(lost.obstacle(), Some(GuardFact::VoterDown { myid: 2, .. })), "no down voter is tolerated");
     assert_eq!(obstacle(&ensemble(3).situation()), None);
 }
 
@@ -109,15 +109,19 @@ fn a_way_back_spares_the_one_that_tried_and_leaves_those_alone_that_serve_by_tha
     assert_eq!(back.obstacle(), None, "{:?}", back.guards);
     assert_eq!(words(&back), ["check", "image docker.io/library/zookeeper:3.8.4", "restart 1", "watch"]);
     let on = half.upgrade("3.9.4");
-    assert_eq!((on.obstacle(), &words(&on)[2..4]), (None, &["restart 1".to_owned(), "restart 3".to_owned()][..]), "so does a better one");
+    assert_eq!(
+        (on.obstacle(), &words(&on)[2..4]),
+        (None, &["restart 1".to_owned(), "restart 3".to_owned()][..]),
+        "a newer version also works"
+    );
     let written = half.by_template_of_others("3.8.4");
-    assert_eq!(obstacle(&written.situation()), None, "also once the image is written and the pod still the one that tried");
+    assert_eq!(obstacle(&written.situation()), None, "allowed after the image is restored but before the pod is");
 }
 
 #[test]
 fn the_newest_version_that_a_member_answered_is_the_one_from_which_it_goes() {
     let half = ensemble(3).on("3.8.4").answering(1, "3.9.4").answering(2, "3.8.4").answering(3, "3.8.4");
-    assert_eq!(target_of(&half.upgrade("3.8.6")), Some((GuardOutcome::Blocks, VersionChange::Back)), "member 1 has written by 3.9");
+    assert_eq!(target_of(&half.upgrade("3.8.6")), Some((GuardOutcome::Blocks, VersionChange::Back)), "member 1 has written with 3.9");
     assert_eq!(target_of(&half.upgrade("3.9.5")), Some((GuardOutcome::Passes, VersionChange::Patch)));
 }
 

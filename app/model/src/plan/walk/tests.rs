@@ -53,21 +53,21 @@ fn nothing_that_the_panel_lets_through_costs_data_or_the_quorum_or_the_way_out()
 #[test]
 fn nor_does_it_where_others_make_the_pods() {
     let grounds = [
-        ("three of pravega's operator", World::of(Maker::Pravega, 3, 3), 1, 1_000),
-        ("three of Stackable's", stackable(), 1, 1_000),
-        ("three of others", others(&[1, 1, 1]), 1, 1_000),
-        ("three of others with their data in the pods", others(&[1, 1, 1]).in_pods(), 1, 100),
-        ("three of which one decides", others(&[3, 1, 1]), 1, 1_000),
-        ("three of which one has no say", others(&[1, 1, 0]), 1, 500),
+        ("three, pravega", World::of(Maker::Pravega, 3, 3), 1, 1_000),
+        ("three, Stackable", stackable(), 1, 1_000),
+        ("three, plain", others(&[1, 1, 1]), 1, 1_000),
+        ("three, plain, ephemeral", others(&[1, 1, 1]).in_pods(), 1, 100),
+        ("three, one decisive weight", others(&[3, 1, 1]), 1, 1_000),
+        ("three, one zero weight", others(&[1, 1, 0]), 1, 500),
     ];
     are_harmless(grounds, Panel::WHOLE);
     // Five members have many states, so two actions are left out: a restart by the owner is just another template change, and three members
     // cover stopping.
     let grounds = [
-        ("five of pravega's operator", pravega(5), 1, 10_000),
-        ("five of pravega's operator with their data in the pods", pravega(5).in_pods(), 1, 1_000),
-        ("five of Stackable's", World::of(Maker::Stackable, 5, 5), 1, 5_000),
-        ("five of which one weighs more", others(&[2, 1, 1, 1, 1]), 1, 1_000),
+        ("five, pravega", pravega(5), 1, 10_000),
+        ("five, pravega, ephemeral", pravega(5).in_pods(), 1, 1_000),
+        ("five, Stackable", World::of(Maker::Stackable, 5, 5), 1, 5_000),
+        ("five, one higher weight", others(&[2, 1, 1, 1, 1]), 1, 1_000),
     ];
     are_harmless(grounds, Panel { lacks: |deed| matches!(deed, Deed::RestartByOwner | Deed::Stop), ..Panel::WHOLE });
 }
@@ -120,24 +120,24 @@ fn each_fault_that_was_found_once_is_found_again_without_what_ended_it() {
     let no_replacement = |deed| matches!(deed, Deed::Replace(_) | Deed::Scale(_));
     let unmarked = World { founds: true, ..own(3) };
     let faults = [
-        ("a member is taken away while another is down", own(3), 1, without(counts), Harm::Quorum),
-        ("a member that is being drained counts", own(3), 1, without(ending), Harm::Quorum),
+        ("a member is stopped while another is down", own(3), 1, without(counts), Harm::Quorum),
+        ("a terminating member counts as serving", own(3), 1, without(ending), Harm::Quorum),
         ("a member that serves is replaced", own(3), 1, without(replaced), Harm::Quorum),
-        ("heads are counted, and not weights", others(&[3, 1, 1]), 0, with(Fault::CountsHeads), Harm::Quorum),
-        ("voters that are not seen are not counted", own(3), 1, with(Fault::CountsPods), Harm::Quorum),
+        ("weights are ignored", others(&[3, 1, 1]), 0, with(Fault::CountsHeads), Harm::Quorum),
+        ("voters without a pod are ignored", own(3), 1, with(Fault::CountsPods), Harm::Quorum),
         ("joiners are trusted", World::of(Maker::Panel, 1, 3), 2, with(Fault::TrustsJoiners), Harm::Quorum),
-        ("answers of before the last move are trusted", own(3), 1, with(Fault::TrustsOldAnswers), Harm::Quorum),
-        ("a template as a cure takes the next one", stackable(), 1, Panel { lacks: only_templates, ..without(counts) }, Harm::Quorum),
-        ("each vote changes by itself", own(3), 0, with(Fault::VotesOneByOne), Harm::EvenVoters),
-        ("the only copy of the data is restarted away", own(1).in_pods(), 0, without(copies), Harm::Data),
-        ("all copies are restarted away before any is filled", others(&[1, 1, 1]).in_pods(), 0, without(copies), Harm::Data),
-        ("nobody marked that the ensemble has served", unmarked, 1, Panel::WHOLE, Harm::Data),
-        ("volumes that are being deleted are said to stay", own(3), 1, without(copies), Harm::NotKept),
+        ("stale polls are trusted", own(3), 1, with(Fault::TrustsOldAnswers), Harm::Quorum),
+        ("a fix stops another member", stackable(), 1, Panel { lacks: only_templates, ..without(counts) }, Harm::Quorum),
+        ("votes change one by one", own(3), 0, with(Fault::VotesOneByOne), Harm::EvenVoters),
+        ("a restart loses the only copy", own(1).in_pods(), 0, without(copies), Harm::Data),
+        ("all members restart before any syncs", others(&[1, 1, 1]).in_pods(), 0, without(copies), Harm::Data),
+        ("the ensemble isn't marked as formed", unmarked, 1, Panel::WHOLE, Harm::Data),
+        ("deleted volumes count as retained", own(3), 1, without(copies), Harm::NotKept),
         ("volumes are deleted by an old plan", own(3), 1, with(Fault::TrustsOldPlans), Harm::Volume),
-        ("the next has a template before the first serves by it", own(5), 0, without(next), Harm::Unproven),
-        ("all start by it after a stop", own(3), 0, Panel { without: untried, ..with(Fault::KeepsTemplate) }, Harm::Unproven),
+        ("an unverified template spreads", own(5), 0, without(next), Harm::Unproven),
+        ("all start with an unverified template", own(3), 0, Panel { without: untried, ..with(Fault::KeepsTemplate) }, Harm::Unproven),
         ("votes are left behind", pravega(5), 0, with(Fault::LeavesVotes), Harm::NoWayOut),
-        ("a template as a cure never arrives", pravega(3), 0, Panel { lacks: no_replacement, ..with(Fault::LeavesPods) }, Harm::NoWayOut),
+        ("a fixed template never rolls out", pravega(3), 0, Panel { lacks: no_replacement, ..with(Fault::LeavesPods) }, Harm::NoWayOut),
         ("no repair", own(3), 0, lacks(no_repair), Harm::NoWayOut),
         ("no replacement", own(3), 1, lacks(no_replacement), Harm::NoWayOut),
     ];

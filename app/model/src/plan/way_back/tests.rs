@@ -31,16 +31,12 @@ fn ways(example: &Example) -> Vec<&'static str> {
 fn from_every_state_in_which_a_change_can_end_a_deed_other_than_delete_leads_back() {
     let states: [(&str, Example, &str); 12] = [
         ("an upgrade or another template stopped at its first member", ensemble(3).by_template("a").tried(2, "b"), "repair"),
-        ("the same of five", ensemble(5).by_template("a").tried(5, "b"), "repair"),
-        ("the same of one", ensemble(1).by_template("a").tried(1, "b"), "repair"),
-        (
-            "a node took a second pod meanwhile, which came back by the new template",
-            ensemble(5).by_template("a").tried(1, "b").tried(2, "b"),
-            "repair",
-        ),
+        ("the same with five members", ensemble(5).by_template("a").tried(5, "b"), "repair"),
+        ("the same with one member", ensemble(1).by_template("a").tried(1, "b"), "repair"),
+        ("a second pod was recreated from the new template", ensemble(5).by_template("a").tried(1, "b").tried(2, "b"), "repair"),
         ("settings stopped at their first member", ensemble(3).tried_settings(2, vec![tick("30", "1")]), "repair"),
         ("settings of an earlier release", ensemble(3).tried_settings(2, vec![]), "repair"),
-        ("settings of one", ensemble(1).tried_settings(1, vec![tick("30", "1")]), "repair"),
+        ("settings with one member", ensemble(1).tried_settings(1, vec![tick("30", "1")]), "repair"),
         ("aborted once the template was written", ensemble(3).by_template("a").by_template_of_others("b"), "restart"),
         ("aborted once the settings were written", ensemble(3), "restart"),
         ("stopped", ensemble(3).stopped(true), "start"),
@@ -49,7 +45,7 @@ fn from_every_state_in_which_a_change_can_end_a_deed_other_than_delete_leads_bac
             ensemble(3).by_template("a").noted("a").stopped(true).by_template_of_others("b"),
             "start",
         ),
-        ("a member was lost on the way", ensemble(3).by_template("a").down(3), "replace"),
+        ("a member was lost during the change", ensemble(3).by_template("a").down(3), "replace"),
     ];
     for (state, example, way) in states {
         assert!(ways(&example).contains(&way), "{state}: {:?}", ways(&example));

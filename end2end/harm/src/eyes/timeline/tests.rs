@@ -20,7 +20,7 @@ fn a_member_that_is_ending_is_lost_although_it_answers() {
     assert!(!seen.known_lost(ZK.0, ZK.1, at(11)));
     seen.pod(at(20), ZK, "a", "10.0.0.1", true);
     seen.answered(at(21), ZK.0, ZK.1, "a", true);
-    assert!(!seen.known_lost(ZK.0, ZK.1, at(21)), "nobody has to know it at once");
+    assert!(!seen.known_lost(ZK.0, ZK.1, at(21)), "the watch delay hasn't passed yet");
     assert!(seen.known_lost(ZK.0, ZK.1, at(22)));
     assert!(seen.served(ZK.0, ZK.1, at(19)) && !seen.served(ZK.0, ZK.1, at(20)));
 }
@@ -43,7 +43,7 @@ fn a_name_stands_for_one_pod_after_the_other() {
     seen.answered(at(32), ZK.0, ZK.1, "a", true);
     assert_eq!(seen.present(ZK.0), [("zk-0".into(), "b".into(), "10.0.0.2".into(), State::Out)]);
     assert_eq!((seen.uid(ZK.0, ZK.1, at(30)).unwrap(), seen.uid(ZK.0, ZK.1, at(31)).unwrap()), ("a".into(), "b".into()));
-    assert!(seen.known_lost(ZK.0, "zk-9", at(1)), "who was never there is lost");
+    assert!(seen.known_lost(ZK.0, "zk-9", at(1)), "an unknown pod counts as down");
 }
 
 #[test]

@@ -2,7 +2,7 @@ use menagerie_i18n::ENGLISH;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A volume that no wanted member has.
+/// A volume that no desired member uses.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"claim": "data-zk-orders-3", "phase": "Bound", "size": "10Gi", "storageClass": "standard", "pod": "zk-orders-3", "members": 4,
@@ -16,17 +16,17 @@ pub struct SpareVolume {
     pub phase: String,
     pub size: Option<String>,
     pub storage_class: Option<String>,
-    /// The pod that has it once it is there again.
+    /// The pod that would mount the volume if it were recreated.
     #[schema(example = "zk-orders-3")]
     pub pod: String,
-    /// The least number of members with which it is; null where no number brings it.
+    /// The smallest ensemble size that includes that pod; null if no size does.
     pub members: Option<u16>,
-    /// When the claim was made.
+    /// When the claim was created.
     #[schema(format = DateTime)]
     pub made: Option<String>,
-    /// Whether it is older than the StatefulSet: an earlier one of the same name left it.
+    /// Whether the volume predates the StatefulSet, and so was left by an earlier one of the same name.
     pub of_earlier: bool,
-    /// By whom it would be used again, in words.
+    /// A description of how the volume would be reused.
     pub used_again: String,
 }
 

@@ -4,7 +4,7 @@ use utoipa::ToSchema;
 
 use crate::wire::Problem;
 
-/// A change of a package: planned or written.
+/// A planned or applied change to a package.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "package": "zookeeper-1.3.1-1.0.1", "deed": "heal", "state": "planned", "writes": [
@@ -16,15 +16,15 @@ pub struct PackageChange {
     pub package: String,
     /// `publish`, `enable`, `disable`, `remove` or `heal`.
     pub deed: &'static str,
-    /// `planned`: nothing was written; `done`: OpenSaola did it; `waiting`: it is written, and OpenSaola has not answered yet.
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
     pub state: &'static str,
-    /// What would be written, in this order.
+    /// The planned writes, in order.
     pub writes: Vec<PackageWrite>,
-    /// The package that is enabled now and would be taken away.
+    /// The currently enabled package that would be uninstalled.
     pub replaces: Option<String>,
-    /// What stands in the way, for a person.
+    /// A human-readable reason why the change is blocked.
     pub blocked_by: Option<String>,
-    /// To be sent back as `plan`: then just this is done, or nothing.
+    /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: Option<String>,
 }
 
@@ -33,14 +33,14 @@ pub struct PackageChange {
 #[schema(example = json!({"secret": "zookeeper-1.3.1-1.0.0", "delete": false, "annotate": "middleware.cn/install=true"}))]
 pub struct PackageWrite {
     pub secret: String,
-    /// Whether it is deleted.
+    /// Whether the Secret is deleted.
     pub delete: bool,
-    /// The annotation that it gets, or loses where a `-` stands behind its key, as `kubectl annotate` writes it.
+    /// The annotation to set, in `kubectl annotate` syntax: a `-` after the key removes it.
     pub annotate: Option<String>,
 }
 
 impl PackageChange {
-    /// One that was written.
+    /// Describes a change that has been written.
     pub fn of(cluster: &str, package: &str, deed: &'static str, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),

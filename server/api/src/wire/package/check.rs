@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use super::PackageUser;
 
-/// What a dry check of an archive found.
+/// The result of validating a package archive.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.1", "component": "ZooKeeper", "version": "1.3.1-1.0.1",
@@ -15,25 +15,25 @@ use super::PackageUser;
     "detail": "The template cannot be read: `if` has no `end`."}], "clean": false}))]
 pub struct PackageCheck {
     pub cluster: String,
-    /// The name that its Secret would have; empty where its metadata cannot be read.
+    /// The name that the package's Secret would have; empty if the metadata cannot be read.
     pub name: String,
     pub component: String,
     pub version: String,
-    /// Versions of ZooKeeper that it is for.
+    /// The supported ZooKeeper versions.
     pub app_versions: Vec<String>,
-    /// Files in it.
+    /// The number of files.
     pub files: usize,
-    /// Bytes in the Secret.
+    /// The size as stored in the Secret.
     pub bytes: usize,
-    /// SHA-256 of those bytes.
+    /// The SHA-256 hash of the stored bytes.
     pub sha256: String,
-    /// Objects that it brings.
+    /// The objects that the package installs.
     pub brings: Vec<String>,
-    /// Definitions that OpenSaola would write over whatever is there.
+    /// The CRDs that OpenSaola would write, overwriting any existing ones.
     pub definitions: Vec<String>,
-    /// The package that is enabled now and would be taken away first.
+    /// The currently enabled package that would be uninstalled first.
     pub replaces: Option<ReplacedPackage>,
-    /// Everything that is wrong.
+    /// All validation errors.
     pub faults: Vec<PackageFault>,
     /// Whether it can be published.
     pub clean: bool,
@@ -44,21 +44,21 @@ pub struct PackageCheck {
 #[schema(example = json!({"name": "zookeeper-1.3.1-1.0.0", "users": [{"namespace": "orders", "name": "zk-orders"}], "lacks": []}))]
 pub struct ReplacedPackage {
     pub name: String,
-    /// Ensembles that name it. They go on being changed by it.
+    /// The ensembles that reference this package. Changes to them continue to use it.
     pub users: Vec<PackageUser>,
-    /// Baselines of it that the new one does not have.
+    /// The baselines that are missing from the new package.
     pub lacks: Vec<String>,
 }
 
-/// Something that is wrong with a package.
+/// A validation error in a package.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"file": "metadata.yaml", "kind": "field", "detail": "`version` is missing, or is not like `1.3.1-1.0.0`."}))]
 pub struct PackageFault {
     /// The file within the package; empty for the archive itself.
     pub file: String,
-    /// A word that stays stable.
+    /// A stable identifier.
     pub kind: &'static str,
-    /// What is wrong, for a person.
+    /// A human-readable description.
     pub detail: String,
 }
 

@@ -11,38 +11,38 @@ use utoipa::ToSchema;
 
 use crate::wire::Problem;
 
-/// A new MiddlewareOperator.
+/// A request to create a MiddlewareOperator.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"namespace": "middleware-operator", "name": "zk-operator", "topology": "highly-available",
     "repository": "registry.example:443", "project": "middleware", "watch": "orders", "reason": "CHG-1060: the operator of orders", "plan": null}))]
 pub struct NewOperator {
-    /// One that is there.
+    /// An existing namespace.
     namespace: String,
-    /// Unique in the whole cluster: its cluster-wide rights go by it.
+    /// The name. It must be unique in the cluster, because the operator's cluster-wide permissions are bound under it.
     name: String,
-    /// `standard`, one pod of the operator, or `highly-available`, three. It says nothing about members of ensembles.
+    /// `standard` (one operator pod) or `highly-available` (three). It does not affect the size of ensembles.
     #[serde(default)]
     #[schema(nullable = false, example = "standard")]
     topology: Option<String>,
-    /// The registry of the operator's image, perhaps with a port.
+    /// The registry of the operator's image, optionally with a port.
     repository: String,
-    /// The project in it; `middleware` where none is given.
+    /// The project in the registry. Defaults to `middleware`.
     #[serde(default)]
     #[schema(nullable = false)]
     project: Option<String>,
-    /// The namespace whose ensembles it runs, or several with commas between; those of all namespaces where none is given.
+    /// The namespaces to watch, separated by commas. Defaults to all namespaces.
     watch: Option<String>,
-    /// Kept in the audit; at most 500 characters. A plan needs none.
+    /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(nullable = false)]
     reason: String,
-    /// A plan's `plan`: then just that plan is done, or nothing.
+    /// The `plan` value from a dry run. If set, the request fails if the plan has changed.
     plan: Option<String>,
 }
 
 impl NewOperator {
-    /// As the form of the page has it, with the reason and the plan.
+    /// Splits the request into the form, the reason and the plan's fingerprint.
     pub fn form(self, cluster: &str) -> (OperatorForm, String, Option<String>) {
         let default = OperatorForm::default();
         let form = OperatorForm {
@@ -59,7 +59,7 @@ impl NewOperator {
     }
 }
 
-/// A change of a MiddlewareOperator: planned or written.
+/// A planned or applied change to a MiddlewareOperator.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "deed": "upgrade", "state": "planned",
@@ -72,36 +72,36 @@ pub struct OperatorChange {
     pub name: String,
     /// `create`, `upgrade`, `restore` or `remove`.
     pub deed: &'static str,
-    /// `planned`: nothing was written; `done`: OpenSaola did it; `waiting`: it is written, and OpenSaola has not answered yet.
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
     pub state: &'static str,
     pub baseline: Option<String>,
-    /// The package that it is of.
+    /// The current package.
     pub from: Option<String>,
-    /// The package that it will be of.
+    /// The target package.
     pub to: Option<String>,
-    /// What would be written, in this order, for a person.
+    /// Descriptions of the planned writes, in order.
     pub writes: Vec<String>,
-    /// Fields of its own over its baseline, which an upgrade takes away and which are written again.
+    /// The fields that override the baseline. An upgrade drops them, so Menagerie reapplies them.
     pub own: Vec<OwnField>,
-    /// What should be known before, for a person: operators that act in the same namespaces already.
+    /// Human-readable warnings about operators that already watch the same namespaces.
     pub warnings: Vec<String>,
-    /// What stands in the way, for a person.
+    /// A human-readable reason why the change is blocked.
     pub blocked_by: Option<String>,
-    /// To be sent back as `plan`: then just this is done, or nothing.
+    /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: Option<String>,
 }
 
-/// A field that an operator has over its baseline.
+/// A field in which an operator overrides its baseline.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"path": "spec.replicas", "value": "2"}))]
 pub struct OwnField {
     pub path: String,
-    /// Values of variables are not told, but for `WATCH_NAMESPACE`.
+    /// The value. Environment variables other than `WATCH_NAMESPACE` are redacted.
     pub value: String,
 }
 
 impl OperatorChange {
-    /// One that was written.
+    /// Describes a change that has been written.
     pub fn of(cluster: &str, (namespace, name): (&str, &str), deed: OperatorDeed, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),

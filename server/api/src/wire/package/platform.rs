@@ -2,7 +2,7 @@ use menagerie_model::package;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// An operator of ZooKeeper that OpenSaola runs.
+/// A ZooKeeper operator that OpenSaola runs.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "package": "zookeeper-1.3.1-1.0.0",
@@ -12,27 +12,27 @@ pub struct PlatformOperator {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    /// The package that it is of.
+    /// The operator's package.
     pub package: String,
     pub baseline: String,
-    /// The namespaces whose ensembles it runs; none where it runs those of all.
+    /// The watched namespaces; empty for all namespaces.
     pub watches: Vec<String>,
     /// Whether its pods are ready.
     pub ready: bool,
-    /// The operator that holds the lock of its namespace, if that is another one. This one then acts nowhere.
+    /// Another operator that holds the lock in this namespace, if any. This operator is inactive while it waits.
     pub waits_for: Option<String>,
-    /// Pods that are available, of those that it has.
+    /// The number of available pods, out of the total.
     #[schema(example = "1/1")]
     pub available: String,
-    /// What OpenSaola found out about its pods, in its own words.
+    /// The pod status reported by OpenSaola, verbatim.
     pub runtime: String,
-    /// Why OpenSaola could not do what is declared, in its own words.
+    /// The reconcile error reported by OpenSaola, verbatim.
     pub trouble: Option<String>,
-    /// What can be asked for now, with the rights of whoever asks.
+    /// The actions currently available to the caller.
     pub deeds: Vec<&'static str>,
 }
 
-/// Something that OpenSaola was asked to do to an ensemble, as long as it remembers it.
+/// An action on an ensemble that was requested from OpenSaola.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "name": "orders-restart-1",
@@ -45,11 +45,13 @@ pub struct PlatformAction {
     pub baseline: String,
     #[schema(format = DateTime)]
     pub at: Option<String>,
-    /// OpenSaola's word for how it stands; empty where it has not looked at it. `Available` says that its commands ended, not what came of them.
+    /// The state reported by OpenSaola; empty if it has not processed the action yet. `Available` means that the commands finished, not
+    /// that they succeeded.
     pub state: String,
-    /// What its steps came to, in OpenSaola's own words.
+    /// The step results reported by OpenSaola, verbatim.
     pub said: Vec<String>,
-    /// Whether OpenSaola has collected it since (ten minutes after its end): what it said last, as this panel saw it, is kept for 90 days.
+    /// Whether OpenSaola has garbage-collected the action, which it does ten minutes after the action ends. Menagerie keeps the last
+    /// observed status for 90 days.
     pub collected: bool,
 }
 

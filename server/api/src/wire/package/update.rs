@@ -4,25 +4,25 @@ use utoipa::ToSchema;
 
 use crate::wire::Problem;
 
-/// The package of an ensemble that OpenSaola runs, and another one that it could have.
+/// A planned or applied update of an OpenSaola ensemble's package.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"from": "zookeeper-1.3.1-1.0.0", "to": "zookeeper-1.3.1-1.0.1", "asked": null, "said": null, "blockedBy": null,
     "plan": "84213", "state": "planned"}))]
 pub struct PackageUpdate {
-    /// The package that it is changed by.
+    /// The ensemble's current package.
     pub from: String,
-    /// The package that is enabled.
+    /// The enabled package.
     pub to: String,
-    /// A version that was asked for and is not taken in.
+    /// A requested version that OpenSaola has not applied.
     pub asked: Option<String>,
-    /// What OpenSaola says of it.
+    /// OpenSaola's message about the requested version.
     pub said: Option<String>,
-    /// What stands in the way, for a person.
+    /// A human-readable reason why the update is blocked.
     pub blocked_by: Option<String>,
-    /// To be sent back as `plan`: then just this is done, or nothing.
+    /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: String,
-    /// `planned`: nothing was written; `done`: OpenSaola did it; `waiting`: it is written, and OpenSaola has not answered yet.
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
     pub state: &'static str,
 }
 

@@ -216,9 +216,9 @@ fn a_cluster_that_was_edited_below_its_middleware_is_told_with_both_values() {
     assert_eq!(told(&|value| value["spec"]["replicas"] = json!(5)).as_deref(), Some("replicas 3 5"));
     assert_eq!(told(&|value| value["spec"]["config"]["syncLimit"] = json!(9)).as_deref(), Some("config.syncLimit 5 9"));
     assert_eq!(told(&|value| value["spec"]["image"]["tag"] = json!("3.9.4")).as_deref(), Some("image.tag 3.7.2 3.9.4"));
-    assert_eq!(told(&|value| value["spec"]["image"]["tag"] = json!("3.7.2-2")), None, "a build of the version");
+    assert_eq!(told(&|value| value["spec"]["image"]["tag"] = json!("3.7.2-2")), None, "another build of the same version");
     assert_eq!(told(&|value| value["spec"]["pod"]["resources"]["requests"]["cpu"] = json!("1")).as_deref(), Some("cpu 50m 1"));
-    assert_eq!(told(&|value| value["spec"]["sasl"] = Value::Null), None, "its operator takes that away at each write of its own");
+    assert_eq!(told(&|value| value["spec"]["sasl"] = Value::Null), None, "the operator drops this field on every write");
     let on_its_way =
         troubles(&chain(|value| value["status"]["observedGeneration"] = json!(8), |value| value["spec"]["replicas"] = json!(5)));
     assert!(!on_its_way.iter().any(|trouble| matches!(trouble, OwnerTrouble::EditedBelow { .. })), "{on_its_way:?}");
@@ -322,7 +322,7 @@ fn stackables_object_says_whether_it_was_stopped_and_how_many_come_back() {
     assert_eq!(stopped.stopped.map(|stopped| (stopped.members, stopped.noted)), Some((3, true)));
     assert_eq!(zk(false).stopped, None);
     let pravega = seen(&under(vec![cluster(PRAVEGA_READY, |_| {})], Some((PRAVEGA_SET, 0)))).unwrap();
-    assert_eq!(pravega.stopped, None, "an operator's StatefulSet that wants nobody is an accident");
+    assert_eq!(pravega.stopped, None, "an operator's StatefulSet at zero replicas is an accident");
 }
 
 #[test]
@@ -353,7 +353,7 @@ fn role_groups_of_stackable_are_one_ensemble() {
     assert_eq!((seen.driver, seen.replicas), (DriverKind::Stackable, 3));
     let members: Vec<_> = seen.members.iter().map(|member| (member.myid, member.pod.as_str())).collect();
     assert_eq!(members, [(1, "orders-zk-0"), (2, "orders-zk-1"), (10, "zk-metrics-server-remote-0")]);
-    assert_eq!(seen.size.unwrap().declared, None, "of two groups neither is guessed at");
+    assert_eq!(seen.size.unwrap().declared, None, "two role groups have no single size");
 }
 
 #[test]
@@ -364,7 +364,7 @@ fn a_change_of_size_that_nothing_follows_may_have_lost_its_record_where_the_data
     let lost = OwnerTrouble::RecordLost { object: "ZookeeperCluster orders-zk".into(), declared: 5, wanted: 3 };
     let found = troubles(&under(vec![grown], Some((PRAVEGA_SET, 3))));
     assert!(found.contains(&lost), "{found:?}");
-    assert!(!found.iter().any(|trouble| matches!(trouble, OwnerTrouble::NobodyActs { .. })), "it is said once");
+    assert!(!found.iter().any(|trouble| matches!(trouble, OwnerTrouble::NobodyActs { .. })), "reported only once");
 }
 
 #[test]
@@ -377,8 +377,8 @@ fn a_finalizer_is_idle_once_the_volumes_are_to_stay() {
         driver(&owner).idle_finalizer(&owner)
     };
     assert_eq!(idle("persistence", "Retain"), Some("cleanUpZookeeperPVC".into()));
-    assert_eq!(idle("persistence", "Delete"), None, "its operator answers for it");
-    assert_eq!(idle("ephemeral", "Retain"), None, "and for members without volumes");
+    assert_eq!(idle("persistence", "Delete"), None, "the operator handles it");
+    assert_eq!(idle("ephemeral", "Retain"), None, "the operator handles it for ephemeral storage");
 }
 
 #[test]
@@ -407,6 +407,6 @@ fn without_a_readiness_probe_kubernetes_takes_all_pods_within_seconds() {
         seen(&under(vec![cluster(PRAVEGA_READY, |_| {})], Some((&set, replicas)))).unwrap().rollout_hold
     };
     assert_eq!(hold(3, |_| {}), Some(RolloutHold::NotAwaited));
-    assert_eq!(hold(3, |spec| spec["minReadySeconds"] = json!(30)), None, "it was told to wait");
-    assert_eq!(hold(1, |_| {}), None, "there is no next one");
+    assert_eq!(hold(3, |spec| spec["minReadySeconds"] = json!(30)), None, "minReadySeconds delays the rollout");
+    assert_eq!(hold(1, |_| {}), None, "there is no next pod");
 }

@@ -77,7 +77,7 @@ fn acls_are_skipped_by_flags_and_lines_that_are_in_force() {
     assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=no"), |_| {}), None);
     assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), |_| {}), by);
     let mounted = |container: &mut Value| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}]);
-    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted), None, "the image writes no line then");
+    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted), None, "the image ignores the variable if /conf is mounted");
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_second_port_for_clients_is_the_one_with_tls() {
     assert_eq!(from(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));
     assert_eq!(from(json!([client, {"containerPort": 3181}])), Some(3181), "Bitnami's");
     assert_eq!(from(json!([client, {"name": "follower", "containerPort": 2888}])), None);
-    assert_eq!(from(json!([{"containerPort": 2282}])), None, "Stackable's only one");
+    assert_eq!(from(json!([{"containerPort": 2282}])), None, "Stackable's only client port");
 }
 
 #[test]

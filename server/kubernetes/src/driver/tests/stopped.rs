@@ -23,7 +23,7 @@ fn a_note_tells_how_many_members_rest_since_when_and_by_whom() {
     assert_eq!(seen.stopped, Some(Stopped { members: 3, noted: true, since, by: Some("mei".into()) }));
     let members: Vec<_> = seen.members.iter().map(|m| (m.myid, m.wanted, m.volume.is_some())).collect();
     assert_eq!(members, [(1, false, true), (2, false, true), (3, false, false)]);
-    assert_eq!(spare(&seen), ["data-zk-a-3"], "a resting member's volume is no leftover");
+    assert_eq!(spare(&seen), ["data-zk-a-3"], "a stopped member's volume isn't spare");
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn data_and_log_are_found_where_people_keep_them() {
         assert_eq!(words(&mounts.storage(None)), shape.unasked, "{}", shape.shape);
         if let Some([data, log]) = &shape.tells {
             let told = mounts.storage(Some(&Directories::new(data, log)));
-            assert_eq!(Some(words(&told)), shape.asked, "{}, asked", shape.shape);
+            assert_eq!(Some(words(&told)), shape.asked, "{}, after polling", shape.shape);
         }
     }
 }
@@ -105,5 +105,5 @@ fn operators_and_this_panel_write_where_the_data_lies_themselves() {
     meta.annotations.get_or_insert_default().insert(mark::BUNDLE.into(), mark::BUNDLE_VERSION.into());
     let storage = seen(&ours).unwrap().members[0].mounts.storage(None);
     assert_eq!(words(&storage), ["data-zk-0", "data-zk-0"]);
-    assert_eq!(seen(&of(&parts)).unwrap().members[0].mounts.storage(None).lasts(), None, "nobody says so of another image");
+    assert_eq!(seen(&of(&parts)).unwrap().members[0].mounts.storage(None).lasts(), None, "unknown for an unrecognised image");
 }

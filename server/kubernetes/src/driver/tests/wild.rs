@@ -92,7 +92,7 @@ fn only_those_are_asked_whose_objects_leave_a_doubt() {
     });
     let pods = pods.map(|object| serde_json::from_value::<Pod>(object).unwrap());
     let asked: Vec<_> = pods.filter(is_loose_doubt).map(|pod| pod.metadata.name).collect();
-    assert_eq!(asked, [None; 0], "no pod of these is in doubt");
+    assert_eq!(asked, [None; 0], "none of these pods is a candidate");
 }
 
 #[test]

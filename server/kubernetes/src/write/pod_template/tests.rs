@@ -13,7 +13,7 @@ fn patched(home: PodHome, body: &Value, typed: &[(PodKey, &str)]) -> Value {
     let present = kept(&object, &body["spec"]);
     let typed = typed.iter().map(|(key, value)| TypedPod { key: *key, value: (*value).to_owned() }).collect();
     let form = PodForm { typed, review: "yes".into() };
-    patch::of(&object, body, &form.changes(home, &present, &[]).expect("nothing is wrong"))
+    patch::of(&object, body, &form.changes(home, &present, &[]).expect("the input is valid"))
 }
 
 fn own() -> Value {

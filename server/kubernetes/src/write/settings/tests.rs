@@ -35,7 +35,7 @@ fn numbers_are_read_from_numbers_and_from_text() {
 
 #[test]
 fn the_admin_servers_copies_are_open_unless_both_are_switched_off() {
-    assert!(!are_copies_open(include_str!("../../bundle/zoo.cfg")), "ours");
+    assert!(!are_copies_open(include_str!("../../bundle/zoo.cfg")), "the bundled zoo.cfg");
     assert!(!are_copies_open("admin.snapshot.enabled = false\nadmin.restore.enabled=no"));
     for open in ["tickTime=2000", "admin.snapshot.enabled=false", "#admin.snapshot.enabled=false\nadmin.restore.enabled=false"] {
         assert!(are_copies_open(open), "{open}");

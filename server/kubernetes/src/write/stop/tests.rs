@@ -7,7 +7,7 @@ fn a_stop_notes_what_a_start_takes_back() {
     assert_eq!((&told["spec"], &told["metadata"]["annotations"][mark::STOPPED_MEMBERS]), (&json!({"replicas": 0}), &json!("3")));
     let back = numbered(&StopOrder::Start { members: 3 });
     assert_eq!(back["spec"], json!({"replicas": 3}));
-    assert!(back["metadata"]["annotations"].as_object().unwrap().values().all(Value::is_null), "a merge takes them away");
+    assert!(back["metadata"]["annotations"].as_object().unwrap().values().all(Value::is_null), "null removes the annotations");
 }
 
 #[test]

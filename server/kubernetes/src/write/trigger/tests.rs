@@ -38,7 +38,7 @@ fn only_what_this_operation_wrote_and_still_stands_is_taken_back() {
     assert_eq!(undone(&flag(), &order(), &object(theirs)), None);
     let mut taken = ours;
     taken["spec"] = json!({});
-    assert_eq!(undone(&flag(), &order(), &object(taken)), None, "its operator took it");
+    assert_eq!(undone(&flag(), &order(), &object(taken)), None, "the operator has consumed the flag");
 
     let marked = json!({"metadata": {"annotations": {LOCK: GRACEFUL, STEP: "0", "other": "stays"}}});
     let (patch, removed) = undone(&action(), &order(), &object(marked)).unwrap();

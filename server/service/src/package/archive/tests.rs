@@ -37,7 +37,7 @@ fn a_tar_is_read_plain_and_packed_with_a_folder_and_without() {
     }
     let flat = tar(&[("./metadata.yaml", "a: b"), ("./baselines/x.yaml", "c: d")]);
     assert_eq!(open(&flat).unwrap(), expected);
-    assert_eq!(open(&packed("ZooKeeper-1", &expected).unwrap()).unwrap(), expected, "what is packed here is read again");
+    assert_eq!(open(&packed("ZooKeeper-1", &expected).unwrap()).unwrap(), expected, "round trip");
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn no_path_leads_out_of_the_package() {
     for path in ["../etc/passwd", "zk/../../x", "/etc/passwd", "zk//x", "zk/./x", "zk\\..\\x", "c:/x"] {
         assert_eq!(wrong(&tar(&[("zk/metadata.yaml", "a: b"), (path, "x")])), PackageWrong::Path, "{path}");
     }
-    assert_eq!(wrong(&tar(&[("zk/metadata.yaml", "a: b"), ("other/x.yaml", "x")])), PackageWrong::Path, "beside the one folder");
+    assert_eq!(wrong(&tar(&[("zk/metadata.yaml", "a: b"), ("other/x.yaml", "x")])), PackageWrong::Path, "outside the root folder");
 }
 
 #[test]

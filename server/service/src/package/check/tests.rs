@@ -46,7 +46,7 @@ fn the_example_package_is_clean_and_known_by_its_metadata() {
     assert_eq!((check.app_versions, baselines), (vec!["3.7.2".to_owned(), "3.7.1".into()], vec!["zookeeper-cluster".to_owned()]));
     assert!(check.brings.contains(&"MiddlewareActionBaseline zookeeper-restart".into()), "{:?}", check.brings);
     assert_eq!((check.packed, check.sha256.len()), (archive.len(), 64));
-    assert_eq!(archive::open(&archive).unwrap(), example(), "what is published is what was uploaded");
+    assert_eq!(archive::open(&archive).unwrap(), example(), "the published files equal the uploaded ones");
 }
 
 #[test]

@@ -66,7 +66,7 @@ async fn end_update(cluster: &Cluster, namespace: &str, name: &str, package: &st
             break;
         }
         if seen.kept.is_some() && seen.deployment.is_some() && seen.deployment != seen.kept {
-            return Err(Error::new(AppError::PlanOutdated, format!("could not restore operator `{name}`: somebody wrote other fields")));
+            return Err(Error::new(AppError::PlanOutdated, format!("could not restore operator `{name}`: its overrides have changed")));
         }
         match cluster.end_operator_update(namespace, name, &seen).await {
             Err(WriteError::Conflict { .. }) => {}

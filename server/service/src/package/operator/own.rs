@@ -74,6 +74,6 @@ mod tests {
         own.sort_unstable();
         expected.sort_unstable();
         assert_eq!(own, expected);
-        assert!(fields(&json!({"spec": {}})).iter().all(|field| field.value == "{}"), "what is empty is told as that");
+        assert!(fields(&json!({"spec": {}})).iter().all(|field| field.value == "{}"), "an empty object is listed as such");
     }
 }

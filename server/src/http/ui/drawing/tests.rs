@@ -24,7 +24,7 @@ fn part(at_once: Arc<AtomicUsize>, most: Arc<AtomicUsize>) -> impl IntoView {
             let (at_once, most) = (at_once.clone(), most.clone());
             async move {
                 for _ in 0..3 {
-                    task::spawn_blocking(|| ()).await.expect("it does nothing");
+                    task::spawn_blocking(|| ()).await.expect("an empty task can't fail");
                     most.fetch_max(at_once.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
                     thread::sleep(Duration::from_millis(2));
                     at_once.fetch_sub(1, Ordering::SeqCst);
@@ -46,7 +46,7 @@ async fn what_a_page_waits_for_is_never_polled_on_two_threads_at_once() {
     let (at_once, most) = (Arc::new(AtomicUsize::new(0)), Arc::new(AtomicUsize::new(0)));
     let (now, seen) = (at_once.clone(), most.clone());
     let view = move || (0..8).map(|_| part(now.clone(), seen.clone())).collect_view().into_any();
-    let text = page(view).await.into_body().collect().await.expect("the page comes whole").to_bytes();
+    let text = page(view).await.into_body().collect().await.expect("the body should be complete").to_bytes();
     assert!(text.starts_with("read".repeat(8).as_bytes()), "{text:?}");
     assert_eq!((at_once.load(Ordering::SeqCst), most.load(Ordering::SeqCst)), (0, 1));
 }
@@ -70,7 +70,7 @@ async fn a_page_whose_reader_left_reads_nothing_more() {
         view! { <p>"begun"</p> <Transition>{move || Suspend::new(async move { endless.await })}</Transition> }.into_any()
     };
     let answer = page(view).await;
-    assert!(Arc::strong_count(&kept) > 1, "it is being read");
+    assert!(Arc::strong_count(&kept) > 1, "the resource should still be loading");
     drop(answer);
     assert_eq!(Arc::strong_count(&kept), 1);
 }

@@ -93,7 +93,7 @@ fn ids_are_those_of_the_configuration_also_from_0_and_who_is_not_in_it_yet_goes_
     let ids: Vec<MyId> = known.get(&name("juniper")).unwrap().observed.members.iter().map(|member| member.myid).collect();
     assert_eq!(ids, [0, 1, 2, 3]);
     known.observe(set("juniper", 3), None);
-    assert_eq!(shown(&known)[0].1[0].0, 0, "what is read of the objects again does not bring the convention back");
+    assert_eq!(shown(&known)[0].1[0].0, 0, "an update must not restore the default IDs");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_part_that_goes_leaves_the_others_and_nothing_is_forgotten_that_is_there() {
     assert_eq!(known.missing("alpha", &without), [name("fjord-3")]);
     let changed = known.forget(&name("fjord-3"));
     assert!(changed.contains(&name("fjord-1")));
-    assert_eq!(shown(&known).len(), 2, "until a member tells again who belongs to it");
+    assert_eq!(shown(&known).len(), 2, "separate until a member reports the configuration again");
     assert_eq!(known.whole_of(&name("fjord-2")), None);
 }
 
@@ -150,7 +150,7 @@ fn what_members_said_before_this_panel_started_holds_until_they_speak_and_for_th
 
     let now = Committed { at: Timestamp::from_ms(9), ..config(&THREE[..1], &[]) };
     known.configure(&name("fjord-1"), now);
-    assert_eq!((known.remind(None), known.by_name.len()), (vec![], 3), "what they say now counts");
+    assert_eq!((known.remind(None), known.by_name.len()), (vec![], 3), "the reported configuration wins");
 }
 
 #[test]

@@ -202,7 +202,7 @@ fn a_zxid_below_the_mark_or_of_another_epoch_has_not_been_reached() {
     assert_eq!(unmet(&changed(|s| srvr(s, 2).zxid = Zxid(0x1_0000_ffff))), [Condition::ZxidReached]);
     let behind = six(&changed(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)), 3, "old", MARK, ALL);
     assert_eq!(behind[3].evidence, "0x2000000fe, 2 behind");
-    assert!(!six(&look(), 3, "old", None, ALL)[3].met, "without a mark nothing can be reached");
+    assert!(!six(&look(), 3, "old", None, ALL)[3].met, "the check needs a target zxid");
 }
 
 #[test]

@@ -21,10 +21,10 @@ fn alone(for_ms: i64, change: impl FnOnce(&mut Srvr)) -> Look {
 fn what_is_held_is_the_last_write_and_not_an_election() {
     assert_eq!(held(&look(), Some(3)), Some(BEFORE));
     let elected = changed(|status| srvr(status, 0).zxid = Zxid(0x3_0000_0000));
-    assert_eq!(held(&elected, Some(3)), Some(BEFORE), "followers show the zxid of before until the first write");
+    assert_eq!(held(&elected, Some(3)), Some(BEFORE), "followers report the old zxid until the first write");
     assert_eq!(held(&elected, None).map(|held| held.zxid), Some(Zxid(0)));
     let founded = alone(60_000, |srvr| srvr.zxid = Zxid(0x3_0000_0000));
-    assert_eq!(held(&founded, Some(1)).map(|held| held.zxid), Some(Zxid(0x3_0000_0000)), "a lone member is compared with itself");
+    assert_eq!(held(&founded, Some(1)).map(|held| held.zxid), Some(Zxid(0x3_0000_0000)), "a single voter is compared with itself");
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn a_leader_that_went_back_has_lost_data() {
     let elected = changed(|status| srvr(status, 0).zxid = Zxid(0x3_0000_0000));
     assert_eq!(loss(&elected, BEFORE), None);
     let nobody_leads = changed(|status| (status.leader, srvr(status, 0).zxid) = (None, Zxid(0)));
-    assert_eq!(loss(&nobody_leads, BEFORE), None, "what nobody knows is no loss");
+    assert_eq!(loss(&nobody_leads, BEFORE), None, "no loss is reported without a leader");
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn a_joiners_line_follows_the_pattern_of_the_others() {
     let config = config::parse(TWO).unwrap();
     let expected = "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
     assert_eq!(line(&config, "zk-orders", 4).as_deref(), Some(expected));
-    assert_eq!(line(&config, "other", 4), None, "names that follow another rule are not guessed at");
+    assert_eq!(line(&config, "other", 4), None, "host names with another pattern are not guessed");
 }
 
 #[test]

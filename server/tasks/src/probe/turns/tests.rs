@@ -169,7 +169,7 @@ fn however_a_member_is_hurried_its_budget_is_kept_and_it_is_never_left_alone() {
             turns.finish(report(visit, Some(Mode::Leader)), PACE, now);
         }
     }
-    assert!(3 * visits.len() as u32 <= ProbeConfig::default().budget(1).ever, "{} visits", visits.len());
+    assert!(3 * visits.len() as u32 <= ProbeConfig::default().budget(1).ever, "{} polls", visits.len());
     assert!(visits.len() >= 100 && visits.windows(2).all(|pair| pair[1] - pair[0] < Duration::from_secs(1)));
 }
 

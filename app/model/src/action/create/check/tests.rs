@@ -167,7 +167,7 @@ fn a_driver_needs_its_operator_on_the_cluster_and_a_version_of_its_own() {
     (form.driver, form.version) = ("pravega".into(), "3.8.4".into());
     assert_eq!(checked(&form).unwrap().1.image, "pravega-zookeeper:3.8.4");
     let in_pods = CreateForm { volumes: "ephemeral".into(), ..form.clone() };
-    assert_eq!(checked(&in_pods).unwrap().1.volumes, Volumes::Ephemeral, "only its operator can be told so");
+    assert_eq!(checked(&in_pods).unwrap().1.volumes, Volumes::Ephemeral, "only the pravega operator supports this");
     (form.cluster, form.storage_class) = ("bare".into(), "fast".into());
     let faults = checked(&form).unwrap_err();
     assert!(faults.iter().any(|f| f.fault == FieldFault::NoOperator { driver: DriverKind::Pravega }), "{faults:?}");
@@ -178,21 +178,21 @@ fn opensaola_needs_its_package_and_its_operator_and_names_that_its_templates_can
     let form = CreateForm { driver: "open_saola".into(), version: "3.7.2".into(), ..form() };
     let spec = checked(&form).unwrap().1;
     assert_eq!((spec.package, spec.storage_class.as_deref()), (Some(package()), Some("standard")), "the default class is named");
-    assert_eq!(checked(&self::form()).unwrap().1.package, None, "nobody else needs it");
+    assert_eq!(checked(&self::form()).unwrap().1.package, None, "other drivers need no package");
     let first = |form: &CreateForm| checked(form).unwrap_err().remove(0);
     let bare = first(&CreateForm { cluster: "bare".into(), storage_class: "fast".into(), ..form.clone() });
     assert_eq!(bare, CreateFault { field: Field::Driver, fault: FieldFault::Platform { lacks: PlatformLack::Operator } });
     let operator =
         |namespace: &str| checked(&CreateForm { namespace: namespace.into(), ..form.clone() }).unwrap().1.package.unwrap().operator;
-    assert_eq!(operator("cart"), "zookeeper-operator-highly-available", "the one that acts there");
-    assert_eq!(operator("orders"), "zookeeper-operator-standard", "none does, or nobody here sees it");
+    assert_eq!(operator("cart"), "zookeeper-operator-highly-available", "this operator watches the namespace");
+    assert_eq!(operator("orders"), "zookeeper-operator-standard", "no visible operator watches the namespace");
     let alpha = &offer().clusters[0];
     assert_eq!(alpha.watched_elsewhere("orders"), Some(vec!["shop".into(), "cart".into(), "prod".into()]));
     assert_eq!(alpha.watched_elsewhere("cart"), None);
     for name in ["1e3", "true", "7"] {
         let fault = FieldFault::NotText { value: name.into() };
         assert_eq!(first(&CreateForm { name: name.into(), ..form.clone() }), CreateFault { field: Field::Name, fault });
-        assert!(checked(&CreateForm { name: name.into(), ..self::form() }).is_ok(), "{name} is a good name elsewhere");
+        assert!(checked(&CreateForm { name: name.into(), ..self::form() }).is_ok(), "{name} is valid for other drivers");
     }
     let unknown = first(&CreateForm { version: "3.9.4".into(), ..form });
     assert_eq!(unknown.fault, FieldFault::NotOffered { value: "3.9.4".into() });

@@ -77,25 +77,25 @@ fn a_definition_that_others_live_on_is_not_written_over() {
         let text = |all: &[&str]| all.iter().map(|one| (*one).to_owned()).collect();
         Some(OperatorObstacle::Definition { writers: text(writers), lives: text(lives) })
     };
-    assert_eq!(against_new(&with(None, vec![])), None, "there is none");
+    assert_eq!(against_new(&with(None, vec![])), None, "no CRD is installed");
     let own = || written_by(Some("zookeeper-1"), &["opensaola"]);
-    assert_eq!(against_new(&with(own(), stranger())), None, "the same once more changes nothing");
+    assert_eq!(against_new(&with(own(), stranger())), None, "rewriting the same CRD changes nothing");
     let created = |package| with(written_by(package, &["manager", "opensaola"]), vec![]);
-    assert_eq!(against_new(&created(Some("zookeeper-1"))), None, "after the first operator a second one can be made");
-    assert_eq!(against_new(&created(None)), refused(&[], &[]), "many programs are called manager; the package's label tells whose it is");
+    assert_eq!(against_new(&created(Some("zookeeper-1"))), None, "a second operator can be created");
+    assert_eq!(against_new(&created(None)), refused(&[], &[]), "manager is a common name, so the label is required");
     let older = || written_by(Some("zookeeper-0"), &["opensaola"]);
-    assert_eq!(against_new(&with(older(), vec![])), None, "only the platform lives on it");
+    assert_eq!(against_new(&with(older(), vec![])), None, "only OpenSaola uses the CRD");
     assert_eq!(against_new(&with(older(), stranger())), refused(&[], &["shop/zk-cart"]));
     let kubectl = "kubectl-client-side-apply";
-    assert_eq!(against_new(&with(written_by(None, &[kubectl]), vec![])), refused(&[kubectl], &[]), "another operator's, at rest");
+    assert_eq!(against_new(&with(written_by(None, &[kubectl]), vec![])), refused(&[kubectl], &[]), "foreign but unused");
     let relabelled = written_by(Some("zookeeper-1"), &["opensaola", kubectl]);
-    assert_eq!(against_new(&with(relabelled, stranger())), refused(&[kubectl], &["shop/zk-cart"]), "written over since");
-    assert_eq!(against_new(&with(written_by(None, &[]), vec![])), refused(&[], &[]), "nobody knows whose");
+    assert_eq!(against_new(&with(relabelled, stranger())), refused(&[kubectl], &["shop/zk-cart"]), "overwritten later");
+    assert_eq!(against_new(&with(written_by(None, &[]), vec![])), refused(&[], &[]), "unknown owner");
     let upgrade = OperatorFacts { definition: own(), strangers: stranger(), ..newer() };
     assert_eq!(
         against(&upgrade, &row("zk-operator", &[]), OperatorDeed::Upgrade),
         refused(&[], &["shop/zk-cart"]),
-        "an upgrade writes it, too"
+        "an upgrade also writes the CRD"
     );
 }
 
@@ -108,7 +108,7 @@ fn an_upgrade_says_what_it_takes_away_and_writes_back() {
     assert_eq!((plan.writes, plan.own, plan.obstacle), (vec![ask.clone(), back.clone()], own.clone(), None));
     assert_eq!((plan.from.as_str(), plan.to.as_str()), ("zookeeper-1", "zookeeper-2"));
     let plain = OperatorPlan::change(&newer(), &row("zk-operator", &[]), OperatorDeed::Upgrade, vec![], "7".into());
-    assert_eq!(plain.writes, [ask], "nothing of its own, nothing to write back");
+    assert_eq!(plain.writes, [ask], "no overrides to restore");
     let cut_short = OperatorRow { is_unfinished: true, ..row("zk-operator", &[]) };
     let restore = OperatorPlan::change(&newer(), &cut_short, OperatorDeed::Restore, own, "7".into());
     assert_eq!((restore.writes, restore.obstacle, restore.to.as_str()), (vec![back], None, "zookeeper-1"));
@@ -150,10 +150,10 @@ fn none_is_removed_that_ensembles_live_by_unless_another_acts_for_them() {
     assert_eq!(remove(vec![row("a", &[])]), used(&["orders/zk", "shop/zk-cart"]));
     assert_eq!(remove(vec![row("a", &["orders"])]), used(&["orders/zk"]));
     assert_eq!(remove(vec![row("a", &["empty"])]), None);
-    assert_eq!(remove(vec![row("a", &["orders"]), row("b", &[])]), None, "another acts everywhere");
+    assert_eq!(remove(vec![row("a", &["orders"]), row("b", &[])]), None, "the other watches all namespaces");
     assert_eq!(remove(vec![row("a", &[]), row("b", &["shop"])]), used(&["orders/zk"]));
     let away = OperatorRow { is_ready: false, ..row("b", &[]) };
-    assert_eq!(remove(vec![row("a", &["orders"]), away]), used(&["orders/zk"]), "one that does not run acts for nobody");
+    assert_eq!(remove(vec![row("a", &["orders"]), away]), used(&["orders/zk"]), "an unready operator doesn't count");
     let leaving = OperatorRow { is_leaving: true, ..row("b", &[]) };
     assert_eq!(remove(vec![row("a", &["orders"]), leaving]), used(&["orders/zk"]));
 }
@@ -162,7 +162,7 @@ fn none_is_removed_that_ensembles_live_by_unless_another_acts_for_them() {
 fn a_list_of_namespaces_is_read_as_operators_read_it() {
     use crate::package::operator::watched;
     assert_eq!(watched("orders, shop"), ["orders", "shop"]);
-    assert!(watched("").is_empty() && watched("orders,").is_empty(), "an empty name is all of them");
+    assert!(watched("").is_empty() && watched("orders,").is_empty(), "an empty entry means all namespaces");
     let live = OperatorFacts { middlewares: vec![("orders".into(), "zk".into()), ("shop".into(), "zk".into())], ..facts() };
     let remove = |operators: Vec<OperatorRow>| {
         let row = operators[0].clone();
@@ -178,7 +178,7 @@ fn a_second_one_for_the_same_namespace_is_named_with_where_both_would_act() {
     let beside = |watch: Option<&str>, there: Vec<OperatorRow>| {
         let spec = OperatorSpec { watch: watch.map(str::to_owned), ..spec() };
         let plan = OperatorPlan::create(&OperatorFacts { operators: there, ..facts() }, &spec);
-        assert_eq!(plan.obstacle, None, "the next one has to be there before the last one goes");
+        assert_eq!(plan.obstacle, None, "an overlap must not block a replacement");
         plan.beside.into_iter().map(|other| (other.operator, other.namespaces.join(","))).collect::<Vec<_>>()
     };
     let named = |namespaces: &str| vec![("middleware-operator/a".to_owned(), namespaces.to_owned())];

@@ -17,7 +17,7 @@ fn short() -> Vec<SettingChange> {
 fn what_the_others_serve_by_is_put_back_and_only_the_one_that_tried_is_replaced() {
     let plan = ensemble(3).by_template("a").tried(1, "b").repair();
     assert_eq!(words(&plan), ["template a", "replace 1 pods", "await 3"]);
-    assert_eq!(plan.verdict, PlanVerdict::Warned, "the voter that does not serve is named");
+    assert_eq!(plan.verdict, PlanVerdict::Warned, "the down voter causes a warning");
     assert!(plan.writes.iter().all(|write| !write.object.contains("orders-1") && !write.object.contains("orders-2")), "{:?}", plan.writes);
 }
 
@@ -52,10 +52,10 @@ fn nothing_is_put_back_where_nothing_was_tried() {
     let nothing = |example: Example| example.repair().obstacle().cloned() == Some(GuardFact::NothingToRepair);
     assert!(nothing(ensemble(3).by_template("a")));
     assert!(nothing(ensemble(3).by_template("a").down(2)), "a pod that is down for another reason");
-    assert!(nothing(ensemble(1).by_template("b").noted("b").down(1)), "a lone member that served by the newest and is down now");
+    assert!(nothing(ensemble(1).by_template("b").noted("b").down(1)), "a down member whose revision is verified");
     let mut starts = ensemble(3).by_template("a").tried(1, "b");
     starts.status.members[0].state = MemberState::Starting;
-    assert!(nothing(starts), "one that may serve in a moment");
+    assert!(nothing(starts), "a member that is still starting");
 }
 
 #[test]

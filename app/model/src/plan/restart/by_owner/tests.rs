@@ -33,8 +33,8 @@ fn pravegas_operator_is_told_once_and_its_limits_are_warned_of() {
     let written = (plan.writes[0].object.as_str(), plan.writes[0].step, plan.writes[0].lines.last());
     assert_eq!(written, ("ZookeeperCluster prod/orders", 1, Some(&DiffLine::Added("  triggerRollingRestart: true".into()))));
     let of_others = ensemble(3).other_layout().restart_by(RestartBy::Owner);
-    assert_eq!(warned(&of_others)[2], &GuardFact::WritesPause { seconds: 30 }, "what Ready means there nobody knows");
-    assert!(!plan.may_rest_after(1), "it goes on whether or not anybody looks");
+    assert_eq!(warned(&of_others)[2], &GuardFact::WritesPause { seconds: 30 }, "the readiness probe is unknown");
+    assert!(!plan.may_rest_after(1), "a triggered restart can't be paused");
     assert!(plan.may_rest_after(0) && plan.may_rest_after(2));
 }
 
@@ -75,7 +75,7 @@ fn where_kubernetes_would_replace_nothing_or_too_much_it_is_not_told() {
             let plan = held.restart_by(RestartBy::Owner);
             assert_eq!(plan.obstacle(), Some(&GuardFact::NoTrigger { why: NoTrigger::Held(hold.clone()) }));
             assert!(plan.steps.is_empty());
-            assert_eq!(held.restart().obstacle(), None, "the panel's own way works all the same");
+            assert_eq!(held.restart().obstacle(), None, "a direct restart still works");
         }
     }
 }
@@ -131,7 +131,7 @@ fn a_roll_of_its_stateful_set_is_no_way_to_restart_what_an_operator_runs() {
     for example in [pravega(), opensaola()] {
         let ways = RestartWay::all(&example.situation());
         let told = |way: &RestartWay| way.trigger.as_ref().is_some_and(|trigger| matches!(trigger, RestartTrigger::Template { .. }));
-        assert!(!ways.iter().any(told), "its operator would put the template back and leave one pod restarted");
+        assert!(!ways.iter().any(told), "the operator would revert the template and leave one pod restarted");
     }
 }
 

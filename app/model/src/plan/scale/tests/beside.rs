@@ -29,7 +29,7 @@ fn what_somebody_scaled_beside_the_panel_is_put_right_in_both_directions() {
     let beside = ensemble(5).scaled_beside(3);
     let back = beside.scale(5);
     assert_eq!(back.verdict, PlanVerdict::Warned, "{:?}", back.guards);
-    assert_eq!(words(&back), ["check", "start 4", "start 5", "watch"], "their votes and volumes are theirs still");
+    assert_eq!(words(&back), ["check", "start 4", "start 5", "watch"], "they still have their votes and volumes");
     assert!(warned(&back).contains(&&GuardFact::VoterPutRight { myid: 4, stays: true }));
     assert_eq!((back.after.voters.len(), back.after.quorum().survives()), (5, Some(2)));
     let on = beside.scale(3);
@@ -44,7 +44,7 @@ fn without_a_quorum_the_voters_that_somebody_stopped_can_be_brought_back_and_not
     assert_eq!(back.obstacle(), None, "{:?}", back.guards);
     assert_eq!(words(&back), ["check", "start 2", "start 3", "watch"]);
     assert_eq!(healed(&beside.status, 3), [1, 2, 3]);
-    assert_eq!(beside.scale(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }), "a vote is taken by a quorum");
+    assert_eq!(beside.scale(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }), "removing a vote needs a quorum");
     // A member that is down still blocks.
     assert!(ensemble(3).scaled_beside(1).down(1).scale(3).obstacle().is_some());
 }

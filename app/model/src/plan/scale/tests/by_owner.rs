@@ -59,7 +59,7 @@ fn a_member_with_too_little_time_to_leave_its_clients_is_warned_of() {
         assert!(!warned(&plan).iter().any(|fact| matches!(fact, GuardFact::StopsTooSoon { .. })), "{:?}", plan.guards);
     }
     let below = ensemble(5).run_by_opensaola().with_grace(30).with_clients(7).scale(3);
-    assert!(format!("{:?}", below.guards).contains("StopsTooSoon"));
+    assert!(format!("{:?}", below.guards).contains("GracePeriodTooShort"));
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn members_with_static_lists_are_never_changed_at_the_cost_of_data_or_quorum() {
     for (example, to, why) in cases {
         let fact = GuardFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), why };
         assert_eq!(example.scale(to).obstacle(), Some(&fact));
-        assert_eq!(obstacle(&example.situation()), Some(fact), "it is not on offer");
+        assert_eq!(obstacle(&example.situation()), Some(fact), "scaling isn't offered");
     }
     assert_eq!(stackable(3).restart().obstacle(), None);
 }
