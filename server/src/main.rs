@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_and_flags_are_the_released_ones() {
+    fn commands_and_flags_match_release() {
         let mut today = BTreeSet::new();
         describe("menagerie", &Cli::command(), &mut today);
         let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt").unwrap().lines().map(str::to_owned).collect();

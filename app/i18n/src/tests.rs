@@ -14,26 +14,26 @@ use super::{
 };
 
 #[test]
-fn one_rule_rounds_every_span() {
+fn span_rounds_down_to_one_unit() {
     let say = |seconds| (ENGLISH.time.span)(Span::of(seconds));
     assert_eq!([0, 59, 60, 3_599, 3_600, 172_799, 172_800].map(say), ["0 s", "59 s", "1 min", "59 min", "1 h", "47 h", "2 d"]);
 }
 
 #[test]
-fn what_took_long_is_said_in_two_units() {
+fn long_duration_uses_two_units() {
     let took = ENGLISH.time.took;
     assert_eq!([400, 31_000, 88_000, 120_000, 3_720_000].map(took), ["0.4 s", "31 s", "1 min 28 s", "2 min", "1 h 2 min"]);
 }
 
 #[test]
-fn thousands_stand_apart() {
+fn numbers_use_separators_and_units() {
     assert_eq!([0, 999, 1_842, 312_763, 1_208_551].map(thousands), ["0", "999", "1,842", "312,763", "1,208,551"]);
     assert_eq!([1, 214, 18_206, 9_100_000].map(bytes), ["1 byte", "214 bytes", "18 kB", "9.1 MB"]);
     assert_eq!([1.0, 9.94, 9.96, 48.2].map(decimals), ["1.0", "9.9", "10", "48"]);
 }
 
 #[test]
-fn the_fleet_names_the_worst_first() {
+fn fleet_headline_names_worst_health_first() {
     let headline = |counts: [u32; 6]| {
         let tally = Tally { all: counts.iter().sum(), by_health: counts, changing: 0 };
         (ENGLISH.fleet.headline)(&tally)
@@ -51,7 +51,7 @@ fn the_fleet_names_the_worst_first() {
 }
 
 #[test]
-fn a_strip_is_also_a_sentence() {
+fn quorum_bar_has_text_description() {
     let strip = Strip::new(vec![Cell::Leader, Cell::Follower, Cell::Lagging, Cell::Follower, Cell::Down], vec![Cell::Follower]);
     assert_eq!((ENGLISH.strip.says)(&strip), "5 voters, 4 serving, 3 needed, 1 behind, 1 down; survives 1; 1 observer");
     assert_eq!((ENGLISH.strip.spare)(&strip), "1 of 2 spare");
@@ -61,28 +61,28 @@ fn a_strip_is_also_a_sentence() {
 }
 
 #[test]
-fn every_health_has_a_word_of_its_own() {
+fn health_labels_are_distinct() {
     let mut said: Vec<_> = Health::ALL.iter().map(|health| (ENGLISH.health.word)(*health)).collect();
     said.dedup();
     assert_eq!(said.len(), Health::ALL.len());
 }
 
 #[test]
-fn steps_and_guards_speak_of_members_by_their_id() {
+fn steps_and_guards_name_members_by_id() {
     let step = Step::RestartMember { myid: 3, pod: "zk-orders-2".into(), uid: String::new(), leads: true };
     assert_eq!((ENGLISH.plan.step)(&step), "Member 3 · zk-orders-2, the leader, last");
     assert_eq!((ENGLISH.plan.guard)(&GuardFact::VoterDown { myid: 4, cause: None }), "Voter 4 is down.");
 }
 
 #[test]
-fn a_moment_of_another_day_carries_its_date() {
+fn timestamp_older_than_a_day_includes_date() {
     let at = Timestamp::from_ms(1_795_442_537_000);
     assert_eq!((ENGLISH.time.moment)(at, at.plus_ms(1000)), "14:02:17");
     assert_eq!((ENGLISH.time.moment)(at, at.plus_ms(90_000_000)), "2026-11-23 14:02:17 UTC");
 }
 
 #[test]
-fn chinese_counts_with_measure_words_and_without_plurals() {
+fn chinese_counts_use_measure_words() {
     let w = Words::of(Language::Chinese);
     let say = |seconds| (w.time.ago)(Span::of(seconds));
     assert_eq!([0, 59, 60, 3_600, 172_800].map(say), ["刚刚", "59 秒前", "1 分钟前", "1 小时前", "2 天前"]);
@@ -95,7 +95,7 @@ fn chinese_counts_with_measure_words_and_without_plurals() {
 }
 
 #[test]
-fn every_state_of_a_package_says_what_it_means_for_those_who_name_it() {
+fn package_states_explain_their_effect() {
     use menagerie_model::package::PackageState;
     for language in [Language::English, Language::Chinese] {
         let means = Words::of(language).package.means;

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_browsers_best_wish_counts() {
+    fn highest_weighted_supported_language_wins() {
         for chinese in ["zh", "zh-CN,zh;q=0.9,en;q=0.8", "zh-Hant-TW", "fr, zh;q=0.5", "en;q=0.3,zh;q=0.7", "ZH-cn"] {
             assert_eq!(Language::wished(chinese), Language::Chinese, "{chinese}");
         }
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn every_tag_leads_back() {
+    fn tags_round_trip() {
         assert!(Language::ALL.iter().all(|language| Language::from_tag(language.tag()) == Some(*language)));
     }
 }

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_kubernetes_refuses_are_refused_with_the_reason() {
+    fn invalid_label_is_rejected_with_reason() {
         assert_eq!(check_label("", 52), Err(LabelFault::Empty));
         assert_eq!(check_label("zk_orders", 52), Err(LabelFault::Character('_')));
         assert_eq!(check_label("Zk", 52), Err(LabelFault::Character('Z')));

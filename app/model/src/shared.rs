@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_written_like_the_value_itself_each_time_and_read_back() {
+    fn shared_round_trips_like_inner_value() {
         let value = vec![Some("a \"quoted\" word".to_owned()), None];
         let shared = Shared::new(value.clone());
         let written = serde_json::to_string(&Ok::<_, ()>(shared.clone())).unwrap();

@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_moment_reads_the_same_in_every_form() {
+    fn all_formats_show_same_time() {
         let t = Timestamp::from_ms(1_795_442_537_250);
         assert_eq!(t.rfc3339(), "2026-11-23T14:02:17Z");
         assert_eq!(t.exact(), "2026-11-23 14:02:17 UTC");
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_of_a_clock_that_runs_ahead_is_not_negative() {
+    fn seconds_until_is_never_negative() {
         assert_eq!(Timestamp::from_ms(5000).seconds_until(Timestamp::from_ms(1000)), 0);
     }
 }

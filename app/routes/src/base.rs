@@ -44,7 +44,7 @@ mod tests {
     use super::without;
 
     #[test]
-    fn only_the_whole_base_is_taken_away() {
+    fn base_is_stripped_only_at_segment_boundary() {
         let cases = [("/a/b/audit?q=1", "/audit?q=1"), ("/a/b", "/"), ("/a/b/", "/"), ("/a/bc", "/a/bc"), ("/audit", "/audit")];
         for (address, below) in cases {
             assert_eq!(without("/a/b", address), below);

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_tells_the_kind_of_its_page() {
+    fn path_determines_page_kind() {
         for (path, kind) in [
             ("/", PageKind::List),
             ("/operations", PageKind::List),

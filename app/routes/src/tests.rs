@@ -5,7 +5,7 @@ fn name() -> EnsembleName {
 }
 
 #[test]
-fn addresses_are_encoded_part_by_part() {
+fn urls_are_encoded_per_segment() {
     assert_eq!(ensemble(&name()).to_string(), "/ensembles/alpha%20eu/orders/zk-orders");
     assert_eq!(restart(&name()).to_string(), "/ensembles/alpha%20eu/orders/zk-orders/restart");
     assert_eq!(scale(&name(), "5").to_string(), "/ensembles/alpha%20eu/orders/zk-orders/scale?to=5");
@@ -14,14 +14,14 @@ fn addresses_are_encoded_part_by_part() {
 }
 
 #[test]
-fn empty_fields_are_left_out_of_addresses() {
+fn urls_omit_empty_fields() {
     assert_eq!(fleet(&FleetQuery::default()).to_string(), "/");
     assert_eq!(fleet(&FleetQuery { q: "zk".into(), ..FleetQuery::default() }).to_string(), "/?q=zk");
     assert_eq!(login("/").to_string(), "/login");
 }
 
 #[test]
-fn what_is_written_is_read_back() {
+fn query_round_trips() {
     let query = FleetQuery { q: "a&b=c".into(), health: "at_risk".into(), ..FleetQuery::default() };
     let address = fleet(&query).to_string();
     assert_eq!(read::<FleetQuery>(address.split_once('?').map_or("", |(_, query)| query)), query);
@@ -29,7 +29,7 @@ fn what_is_written_is_read_back() {
 }
 
 #[test]
-fn a_problem_leads_back_with_what_was_typed() {
+fn error_redirect_keeps_form_input() {
     let busy = AppError::Busy { operation: OperationId("op-1".into()) };
     assert_eq!(
         scale(&name(), "5").with_problem(&busy, "CHG 1"),
@@ -42,7 +42,7 @@ fn a_problem_leads_back_with_what_was_typed() {
 }
 
 #[test]
-fn the_page_that_a_refusal_leads_back_to_has_the_status_of_the_refusal() {
+fn error_redirect_keeps_http_status() {
     let refusals = [
         AppError::PlanOutdated,
         AppError::Busy { operation: OperationId("op-1".into()) },
@@ -63,7 +63,7 @@ fn the_page_that_a_refusal_leads_back_to_has_the_status_of_the_refusal() {
 }
 
 #[test]
-fn a_form_of_settings_goes_through_its_address_with_what_was_emptied() {
+fn configure_form_round_trips_cleared_fields() {
     let typed = |key: &str| (key.to_owned(), "7".to_owned());
     let pairs = vec![typed("4lw.commands.whitelist"), ("syncLimit".to_owned(), String::new()), ("review".to_owned(), "yes".to_owned())];
     let form = ConfigureForm::from_pairs(pairs);
@@ -73,7 +73,7 @@ fn a_form_of_settings_goes_through_its_address_with_what_was_emptied() {
 }
 
 #[test]
-fn a_form_of_a_pod_template_goes_through_its_address_with_its_lines() {
+fn pod_form_round_trips_multiline_values() {
     let pair = |key: &str, value: &str| (key.to_owned(), value.to_owned());
     let pairs = vec![pair("labels", "team=a\r\ntier=1"), pair("nodeSelector", ""), pair("review", "yes")];
     let form = PodForm::from_pairs(pairs);
@@ -83,7 +83,7 @@ fn a_form_of_a_pod_template_goes_through_its_address_with_its_lines() {
 }
 
 #[test]
-fn a_refused_sign_in_leads_back_with_what_its_sentence_needs() {
+fn login_redirect_carries_error_details() {
     let refused = AppError::SignInRefused { tries_left: 2 };
     assert_eq!(login_again("/", "", &refused, "mei lin"), "/login?problem=sign_in_refused&tries=2&name=mei+lin");
     let slowed = AppError::SignInSlowed { wait_s: 30 };

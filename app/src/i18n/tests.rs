@@ -29,7 +29,7 @@ fn named(path: &Path) -> Vec<String> {
 }
 
 #[test]
-fn the_first_page_names_only_the_words_that_come_with_it() {
+fn fleet_page_uses_only_bundled_messages() {
     let (_, fields) = include_str!("../../i18n/src/lib.rs").split_once("pub struct Messages {").unwrap();
     let (fields, _) = fields.split_once('}').unwrap();
     let mut groups: Vec<_> =

@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_page_of_a_deed_is_named_after_it() {
+    fn action_urls_end_in_action_key() {
         let name = EnsembleName::new("alpha", "prod", "orders");
         for (address, deed) in [
             (routes::restart(&name), ActionKind::Restart),

@@ -145,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_shown_last_stands_first_unless_a_deed_was_asked_for() {
+    fn recent_ensembles_rank_first_without_actions() {
         let ensemble = |name: &str| Found::Ensemble { name: EnsembleName::new("alpha", "prod", name), health: Health::Serves };
         let last = [EnsembleName::new("alpha", "prod", "b")];
         assert_eq!(recent_first(vec![ensemble("a"), ensemble("b")], &last), [ensemble("b"), ensemble("a")]);

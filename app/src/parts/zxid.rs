@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shared_digits_are_counted_within_one_epoch_and_never_all() {
+    fn shared_digits_are_capped_and_need_same_epoch() {
         let zxid = |counter: u64| Zxid((0x2a << 32) | counter);
         assert_eq!(shared_digits(&[zxid(0x3f1c7), zxid(0x3ea95)]), 4);
         assert_eq!(shared_digits(&[zxid(0x3f1c7), zxid(0x3f1c7)]), 4);

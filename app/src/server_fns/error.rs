@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_read_as_the_error_that_it_was() {
+    fn raw_error_round_trips() {
         let error = AppError::Internal { request_id: "7 \"a\"".into() };
         assert_eq!(UnreadError::from(error.clone()).read(), error);
         assert_eq!(

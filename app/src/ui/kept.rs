@@ -84,7 +84,7 @@ mod server {
         use super::*;
 
         #[test]
-        fn a_part_is_drawn_again_when_it_shows_something_else_and_only_then() {
+        fn cache_renders_again_only_when_data_changes() {
             let memory = Kept::new();
             let text = |shows: u8, drawn: &str| memory.text("orders", shows, |_| drawn.to_owned()).to_string();
             assert_eq!(text(1, "first"), "first");
@@ -94,7 +94,7 @@ mod server {
         }
 
         #[test]
-        fn keys_beyond_the_most_are_forgotten_and_not_heaped_up() {
+        fn cache_size_is_bounded() {
             let memory = Kept::new();
             for key in 0..MOST * 3 {
                 assert_eq!(&*memory.text(key, (), |()| key.to_string()), key.to_string());

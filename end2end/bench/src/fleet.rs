@@ -102,12 +102,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_thousand_ensembles_have_five_thousand_members() {
+    fn fleet_has_5000_members() {
         assert_eq!(Ensemble::all().map(|ensemble| u32::from(ensemble.size())).sum::<u32>(), 5_000);
     }
 
     #[test]
-    fn every_address_leads_back_to_its_member_and_every_ensemble_has_one_leader() {
+    fn addresses_map_to_members_with_one_leader() {
         for ensemble in Ensemble::all() {
             let member = |ordinal: u8| Member::at(format!("{}.{ordinal}", ensemble.network()).parse().unwrap()).unwrap();
             let parts: Vec<_> = (0..ensemble.size()).map(|ordinal| (member(ordinal).ensemble, member(ordinal).part())).collect();

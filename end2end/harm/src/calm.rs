@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn quiet_waits_for_faults_and_no_other_begins_before_it_ends() {
+    async fn faults_and_quiet_periods_exclude_each_other() {
         let (calm, soon) = (Calm::default(), Duration::from_millis(20));
         let fault = calm.fault().await;
         assert!(timeout(soon, calm.quiet()).await.is_err());

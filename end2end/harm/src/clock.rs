@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_moment_is_read_and_told_to_the_millisecond() {
+    fn timestamp_has_millisecond_precision() {
         let at = At::read("2026-11-25T14:02:17.123456Z").unwrap();
         assert_eq!(at.to_string(), "14:02:17.123");
         assert_eq!(at.after(Duration::from_secs(2)).since(at), Duration::from_secs(2));

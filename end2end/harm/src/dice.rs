@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_seed_gives_the_same_to_everybody_again_and_another_one_something_else() {
+    fn sequence_depends_on_seed_stream_and_number() {
         let throws = |seed, who, n| (0..8).scan(Dice::of(seed, who, n), |dice, _| Some(dice.below(1_000))).collect::<Vec<_>>();
         assert_eq!(throws(7, "own", 1), throws(7, "own", 1));
         assert_ne!(throws(7, "own", 1), throws(8, "own", 1));
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn what_weighs_more_comes_more_often_and_what_weighs_nothing_never() {
+    fn choices_follow_their_weights() {
         let mut dice = Dice::of(1, "test", 0);
         let came = (0..1_000).filter_map(|_| dice.among(&[(3, 'a'), (0, 'b'), (1, 'c')])).collect::<Vec<_>>();
         let count = |what| came.iter().filter(|c| **c == what).count();

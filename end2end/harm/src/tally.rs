@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sentences_that_differ_in_numbers_are_one_kind() {
+    fn mask_numbers_groups_similar_messages() {
         assert_eq!(kind_of("Member 12 · zk-11"), kind_of("Member 3 · zk-2"));
         assert_ne!(kind_of("Member 1"), kind_of("Vote 1"));
     }

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_wire_passes_on_holds_and_cuts() {
+    async fn proxy_forwards_stalls_and_cuts() {
         let echo = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let to = echo.local_addr().unwrap().to_string();
         tokio::spawn(async move {

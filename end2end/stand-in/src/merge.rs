@@ -51,14 +51,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_merged_by_name_and_else_by_position() {
+    fn lists_merge_by_name_or_position() {
         let mut base = json!({"env": [{"name": "TZ", "value": "a"}], "ports": [1, 2]});
         lay(&mut base, &json!({"env": [{"name": "HEAP", "value": "96"}, {"name": "TZ", "value": "b"}], "ports": [9]}));
         assert_eq!(base, json!({"env": [{"name": "TZ", "value": "b"}, {"name": "HEAP", "value": "96"}], "ports": [9, 2]}));
     }
 
     #[test]
-    fn a_difference_names_what_is_gone() {
+    fn merge_patch_nulls_removed_keys() {
         let patch = difference(&json!({"a": 1, "b": {"c": 1, "d": 2}}), &json!({"b": {"c": 1, "d": 3}}));
         assert_eq!(patch, Some(json!({"a": null, "b": {"d": 3}})));
         assert_eq!(difference(&json!({"a": 1}), &json!({"a": 1})), None);

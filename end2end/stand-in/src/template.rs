@@ -85,14 +85,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_with_a_line_break_makes_a_key_and_the_last_of_two_wins() {
+    fn line_break_in_value_overrides_earlier_key() {
         let tree = json!({"replicas": "{{ .Necessary.replicas }}", "version": "{{ .Necessary.version }}"});
         let rendered = render(&tree, &json!({"Necessary": {"replicas": 1, "version": "3.7.2\nreplicas: 7"}}));
         assert_eq!(rendered, Ok(json!({"replicas": 7, "version": "3.7.2"})));
     }
 
     #[test]
-    fn what_is_missing_reads_no_value() {
+    fn missing_value_renders_as_no_value() {
         let rendered = render(&json!({"repository": "{{ .Necessary.repository }}/zookeeper"}), &json!({"Necessary": {}}));
         assert_eq!(rendered, Ok(json!({"repository": "<no value>/zookeeper"})));
     }
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_function_is_an_error() {
+    fn unknown_function_is_an_error() {
         assert_eq!(execute("{{ shout .v }}", &json!({})), Err("1: function \"shout\" not defined".into()));
     }
 }

@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cell_stays_one_cell_and_is_no_formula() {
+    fn csv_cell_escapes_separators_and_formulas() {
         let written = ["mei", "CHG-1, again", "said \"no\"", "two\nlines", "=cmd|' /C calc'!A0", "-1+1", ""].map(cell);
         let expected = ["mei", "\"CHG-1, again\"", "\"said \"\"no\"\"\"", "\"two\nlines\"", "\"'=cmd|' /C calc'!A0\"", "\"'-1+1\"", ""];
         assert_eq!(written, expected);

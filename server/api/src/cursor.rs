@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cursor_leads_on_in_its_own_list_only() {
+    fn cursor_is_bound_to_its_list_and_filters() {
         let cursor = to("ensembles", &"health=serves", &"alpha");
         let read = |list, filters, cursor: &str| super::read::<String>(list, &filters, Some(cursor)).map_err(|error| error.kind);
         assert_eq!(read("ensembles", "health=serves", &cursor), Ok(Some("alpha".into())));
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cursor_that_was_tampered_with_is_refused() {
+    fn tampered_cursor_is_rejected() {
         let cursor = to("ensembles", &"", &"alpha");
         for i in 0..cursor.len() {
             let mut other = cursor.clone().into_bytes();

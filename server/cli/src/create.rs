@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_go_as_numbers_and_a_word_in_their_place_is_named() {
+    fn fields_parse_to_their_json_types() {
         assert_eq!(typed("heapMb", Some("256")).unwrap(), json!(256));
         assert_eq!(typed("networkPolicy", Some("false")).unwrap(), json!(false));
         assert_eq!(typed("labels", Some(r"a=1\nb=2")).unwrap(), json!("a=1\nb=2"));

@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whoever_waited_is_told_why_it_failed() {
+    fn status_detail_includes_failure_reason() {
         let mut answer = json!({"headline": "Failed at step 2: Restart", "trouble": "trigger_unheard", "why": "Nobody acts on it."});
         assert_eq!(reason(&answer), ": Failed at step 2: Restart: Nobody acts on it");
         answer["why"] = Value::Null;
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn who_waits_is_told_soon_that_a_person_is_needed() {
+    fn wait_ends_after_pause_grace() {
         let after = |state, seconds| next(state, Duration::from_secs(seconds));
         assert_eq!([after("paused", 0), after("paused", 9), after("paused", 10)], [Next::Ask, Next::Ask, Next::Paused]);
         assert_eq!(["queued", "running", "succeeded"].map(|state| after(state, 0)), [Next::Ask, Next::Ask, Next::Succeeded]);

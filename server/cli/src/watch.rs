@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_event_is_read_line_by_line() {
+    fn event_completes_at_blank_line() {
         let mut event = Event::default();
         let read: Vec<bool> = [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.read(line)).into();
         assert_eq!(read, [false, false, false, false, false, false, true]);
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_gone_is_said_so() {
+    fn removed_ensemble_is_printed_as_gone() {
         let row = json!({ "cluster": "alpha", "namespace": "orders", "name": "zk" });
         assert_eq!(table::change("gone", &row), "alpha/orders/zk gone");
     }

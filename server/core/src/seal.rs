@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_who_has_the_secret_opens_it_and_only_unchanged() {
+    fn decrypt_rejects_wrong_key_and_tampering() {
         let (own, other) = (Seal::of(&"a".into()), Seal::of(&"b".into()));
         let closed = own.close(&("mei", 3));
         assert_eq!(own.open::<(String, i32)>(&closed), Some(("mei".into(), 3)));

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn touches_between_two_looks_are_taken_together_and_once() {
+    async fn changes_are_coalesced_and_taken_once() {
         let changes = Changes::default();
         changes.touch("prod", "zk-a");
         changes.touch("prod", "zk-b");

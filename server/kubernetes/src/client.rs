@@ -221,7 +221,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_late_answer_is_no_silence_and_two_are_since_the_second() {
+    fn second_missed_heartbeat_marks_unreachable() {
         let mut pulse = Pulse::default();
         let at = Timestamp::from_ms;
         assert!(!pulse.beat(false, at(1_000)));

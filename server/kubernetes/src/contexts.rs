@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_context_becomes_a_label_of_its_own() {
+    fn context_names_become_unique_labels() {
         let mut taken = HashSet::new();
         let eks = "arn:aws:eks:eu-central-1:123456789012:cluster/a-cluster-with-a-name-that-goes-on";
         let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks].map(|name| free_label(name, &mut taken)).into();

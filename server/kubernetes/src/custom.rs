@@ -150,7 +150,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn passwords_and_variables_never_stay_in_memory() {
+    fn passwords_and_variables_are_redacted() {
         let mut spec = json!({
             "sasl": {"user": "super", "password": PUBLIC_DEFAULT},
             "acl": {"superPassword": "mine"},
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_middleware_without_labels_is_known_by_its_baseline() {
+    fn unlabelled_middleware_is_recognised_by_baseline() {
         let of = |labels: Value, baseline: &str| -> Custom<Middleware> {
             serde_json::from_value(json!({"metadata": {"name": "zk", "labels": labels}, "spec": {"baseline": baseline}})).unwrap()
         };
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn an_object_of_any_shape_can_be_read() {
+    fn object_of_any_shape_deserialises() {
         let strange: Custom<Pravega> = serde_json::from_value(json!({"metadata": {"name": "zk"}, "spec": "text", "extra": 1})).unwrap();
         assert_eq!(strange.body.spec, json!("text"));
         assert_eq!(strange.body.status, Value::Null);

@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn events_of_pods_claims_and_the_set_are_told_newest_first() {
+    fn events_are_merged_newest_first() {
         let log = EventLog::default();
         assert_eq!(log.take(Event::Apply(event("a", "Pod", "zk-2", 1, 1))), Some(stem(false, "zk")));
         assert_eq!(log.take(Event::Apply(event("b", "PersistentVolumeClaim", "data-zk-0", 3, 1))), Some(stem(true, "data-zk")));
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_that_happens_again_stays_one_row_and_a_deleted_one_goes() {
+    fn repeated_event_is_one_entry_until_deleted() {
         let log = EventLog::default();
         log.take(Event::Apply(event("a", "Pod", "zk-2", 1, 1)));
         log.take(Event::Apply(event("a", "Pod", "zk-2", 5, 7)));
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn twenty_are_kept_and_pods_of_deployments_are_not() {
+    fn log_is_capped_and_skips_deployment_pods() {
         let log = EventLog::default();
         for i in 0..30 {
             log.take(Event::Apply(event(&format!("e{i}"), "Pod", "zk-0", i, 1)));
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_read_anew_replaces_what_was_there() {
+    fn relist_replaces_previous_events() {
         let log = EventLog::default();
         log.take(Event::Apply(event("old", "Pod", "zk-0", 1, 1)));
         log.take(Event::Init);

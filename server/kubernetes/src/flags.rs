@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_flags_only_the_words_stay_that_tell_of_heap_and_open_doors() {
+    fn keep_relevant_drops_passwords_and_other_flags() {
         let flags = "-Xms1g -Xmx2g -Dzookeeper.ssl.keyStore.password=hunter2 -Dzookeeper.skipACL=yes -Dadmin=x";
         assert_eq!(telling(flags), "-Xmx2g -Dzookeeper.skipACL=yes");
         assert_eq!(telling("ssl.keyStore.password=hunter2 admin.snapshot.enabled=false"), "admin.snapshot.enabled=false");

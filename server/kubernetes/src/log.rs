@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_line_of_any_length_and_any_bytes_leaves_the_next_one_whole() {
+    async fn read_line_survives_long_and_invalid_lines() {
         let log = [&[b'x'; 100_000][..], b"\n\xff\r\nlast"].concat();
         let mut log = futures::io::BufReader::with_capacity(7, &log[..]);
         let cut = "x".repeat(LONGEST) + " …";

@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_people_hide_and_what_only_machines_read_is_left_out() {
+    fn redact_removes_secrets_and_managed_fields() {
         let pod = json!({
             "apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "zk-0", "managedFields": [{}], "annotations": {LAST_APPLIED: "{\"env\": \"secret\"}", "team": "commerce"}},
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_kind_is_known_by_its_group_too() {
+    fn kind_lookup_includes_api_group() {
         let object = |api_version: &str, kind: &str| ObjectRef { api_version: api_version.into(), kind: kind.into(), name: "zk".into() };
         assert_eq!(plural(&object("zookeeper.stackable.tech/v1alpha1", "ZookeeperCluster")).unwrap().0, "zookeeper.stackable.tech");
         assert_eq!(plural(&object("v1", "Pod")).unwrap(), (String::new(), "pods".into()));

@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_a_node_only_what_placing_goes_by_is_read() {
+    fn node_parses_scheduling_fields() {
         let whole = json!({
             "apiVersion": "v1", "kind": "Node",
             "metadata": {"name": "node-1", "labels": {"disk": "ssd"}},

@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_tells_by_its_labels_whose_it_was() {
+    fn claim_owner_is_derived_from_labels() {
         let found = |name, labels: &[(&str, &str)]| {
             owner(&claim(name, labels)).map(|((_, base, by_operator), ordinal)| (base, by_operator, ordinal))
         };

@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_read_in_its_usual_forms() {
+    fn parse_time_accepts_common_formats() {
         for typed in [
             "2026-12-25T03:10:00Z",
             "2026-12-25T03:10",

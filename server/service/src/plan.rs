@@ -209,7 +209,7 @@ mod tests {
 
     /// During a rolling upgrade one version shows a plan and another confirms it.
     #[test]
-    fn fingerprint_is_the_one_that_the_released_build_computed() {
+    fn fingerprint_matches_released_build() {
         let released: Plan = serde_json::from_str(&std::fs::read_to_string("../tests/golden/plan.json").unwrap()).unwrap();
         assert_eq!(sealed(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint, released.fingerprint);
     }

@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seat_is_given_back_when_its_stream_ends() {
+    fn dropping_a_permit_releases_it() {
         let streams = Streams::default();
         let first = streams.seat(Uuid::nil(), 2).unwrap();
         let second = streams.seat(Uuid::nil(), 2).unwrap();

@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_form_comes_from_here_also_where_a_proxy_passes_another_host() {
+    fn same_origin_accepts_host_rewritten_by_proxy() {
         let sent =
             |origin: &str| Request::post("/login").header("origin", origin).header("host", "10.0.0.7:8080").body(Body::empty()).unwrap();
         let is_ours = |origin: &str| comes_from_here("https://tools.example", &sent(origin));
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_question_that_nobody_answers_ends_with_an_error() {
+    async fn hanging_request_times_out_with_error() {
         let soon = from_fn(|request, next| within(Duration::from_millis(10), request, next));
         let silent = Router::new().route("/", get(pending::<StatusCode>)).layer(soon);
         let answer = silent.oneshot(Request::new(Body::empty())).await.unwrap();

@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn a_choice_beats_the_browsers_wish() {
+    fn cookie_overrides_accept_language() {
         let wish = (header::ACCEPT_LANGUAGE, "zh-CN,zh;q=0.9");
         assert_eq!(of(&headers(std::slice::from_ref(&wish))), Language::Chinese);
         assert_eq!(of(&headers(&[wish.clone(), (header::COOKIE, "theme=dark; language=en")])), Language::English);
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn the_switch_leads_back_to_its_page_and_never_elsewhere() {
+    fn switch_redirects_only_to_local_pages() {
         let from = |referer| back(&headers(&[(header::HOST, "panel:8080"), (header::REFERER, referer)]));
         assert_eq!(from("http://panel:8080/audit?open=3"), "/audit?open=3");
         assert_eq!(from("http://panel:8080/login?next=%2Faudit"), "/login?next=%2Faudit");

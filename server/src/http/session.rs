@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clients_word_about_its_address_counts_only_behind_our_proxy() {
+    fn forwarded_for_is_used_only_when_trusted() {
         assert_eq!(origin("203.0.113.9", false), "10.0.0.1");
         assert_eq!(origin("198.51.100.1, 203.0.113.9", true), "203.0.113.9");
         assert_eq!(origin("not an address", true), "10.0.0.1");

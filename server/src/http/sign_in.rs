@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_paths_of_this_panel_are_led_to() {
+    fn redirect_accepts_only_local_pages() {
         assert_eq!(local("/audit?open=3"), "/audit?open=3");
         for elsewhere in
             ["", "https://example.net", "//example.net", "/\\example.net", "/\t/example.net", "javascript:alert(1)", "/login?next=/"]
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_on_plain_http_is_told_so_unless_it_asks_its_own_machine() {
+    fn plain_http_is_insecure_except_on_loopback() {
         let says = |origin: &str| {
             let mut headers = HeaderMap::new();
             headers.insert(header::ORIGIN, origin.parse().unwrap());

@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_outage_over_midnight_is_on_both_days_and_a_day_without_a_record_is_unknown() {
+    fn days_split_outage_at_midnight_and_mark_gaps_unknown() {
         let today = Timestamp::from_ms(20_000 * DAY);
         let at = |days: i64, minutes: i64| today.plus_ms(days * DAY + minutes * MINUTE);
         let states =

@@ -141,7 +141,7 @@ mod tests {
     use crate::example::status;
 
     #[test]
-    fn a_tick_of_the_zxid_updates_the_row_and_wakes_nobody() {
+    fn zxid_change_updates_row_without_waking_streams() {
         let board = Board::default();
         assert!(board.replace(status("orders").status()));
         let mut wake = board.watch();
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_of_health_wakes_the_streams_with_the_new_revision() {
+    fn health_change_wakes_streams() {
         let board = Board::default();
         board.replace(status("orders").status());
         let mut wake = board.watch();
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_status_again_is_no_revision() {
+    fn identical_status_keeps_revision() {
         let board = Board::default();
         board.replace(status("orders").status());
         assert!(!board.replace(status("orders").status()));
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn an_ensemble_that_is_gone_is_gone_and_wakes_the_streams_once() {
+    fn removal_wakes_streams_once() {
         let board = Board::default();
         let gone = status("orders").status();
         board.replace(gone.clone());

@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn the_worst_stands_first_and_says_how_many_have_it() {
+    fn groups_are_sorted_by_severity_and_count_ensembles() {
         let groups = findings(&fleet(), |_, _| true, |name| name.name != "c");
         let told: Vec<_> = groups.iter().map(|group| (group.found[0].finding.kind(), group.ensembles)).collect();
         assert_eq!(told[0], ("member_down", 1));

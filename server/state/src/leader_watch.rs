@@ -127,32 +127,32 @@ mod tests {
     }
 
     #[test]
-    fn a_steady_leader_is_no_gap() {
+    fn stable_leader_has_no_gap() {
         let track = seen(&[leads(1, 1, 0), leads(1, 1, 2_000), leads(1, 1, 4_000)]);
         assert_eq!(track.since(at(0), at(9_000)), Leaderless::default());
     }
 
     #[test]
-    fn a_lost_leader_counts_from_its_last_answer_to_the_next_leaders_first() {
+    fn gap_spans_old_and_new_leader_responses() {
         let track = seen(&[leads(1, 1, 2_000), None, None, leads(3, 2, 3_700), leads(3, 2, 5_700)]);
         assert_eq!(track.since(at(0), at(9_000)), Leaderless { longest_ms: 1_700, elections: 1 });
         assert_eq!(track.since(at(4_000), at(9_000)), Leaderless::default());
     }
 
     #[test]
-    fn a_loss_that_lasts_counts_up_to_now() {
+    fn ongoing_gap_counts_until_now() {
         let track = seen(&[leads(1, 1, 2_000), None]);
         assert_eq!(track.since(at(0), at(9_000)).longest_ms, 7_000);
     }
 
     #[test]
-    fn a_leader_elected_again_is_an_election() {
+    fn reelected_leader_counts_as_election() {
         let track = seen(&[leads(1, 1, 2_000), leads(1, 2, 4_000)]);
         assert_eq!(track.since(at(0), at(9_000)), Leaderless { longest_ms: 2_000, elections: 1 });
     }
 
     #[test]
-    fn an_old_answer_that_is_shown_again_ends_no_gap() {
+    fn stale_response_does_not_end_gap() {
         let track = seen(&[leads(1, 1, 2_000), None, leads(1, 1, 2_000)]);
         assert_eq!(track.since(at(0), at(9_000)).longest_ms, 7_000);
     }

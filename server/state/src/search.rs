@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn the_best_fit_comes_first_and_every_word_counts() {
+    fn search_requires_all_terms_and_ranks_best_first() {
         assert_eq!(said("orders"), ["orders-archive", "zk-orders"]);
         assert_eq!(said("shop PAY"), ["zk-payments"]);
         assert_eq!(said("nothing"), [""; 0]);
@@ -128,18 +128,18 @@ mod tests {
     }
 
     #[test]
-    fn a_deed_with_an_ensemble_leads_to_its_plan() {
+    fn action_and_ensemble_terms_find_the_action() {
         assert_eq!(said("restart payments"), ["restart zk-payments"]);
         assert_eq!(said("zk-payments 重启"), ["restart zk-payments"]);
     }
 
     #[test]
-    fn a_pod_is_found_by_more_than_its_ensembles_name() {
+    fn pod_matches_need_more_than_ensemble_name() {
         assert_eq!(said("zk-payments-1"), ["pod zk-payments-1"]);
     }
 
     #[test]
-    fn a_mistyped_name_is_found_where_nothing_has_it() {
+    fn mistyped_name_falls_back_to_fuzzy_match() {
         assert_eq!(said("paymnets"), ["zk-payments"]);
     }
 }

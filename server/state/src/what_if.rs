@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn a_loss_costs_margin_quorum_or_data_by_who_is_left() {
+    fn loss_severity_depends_on_remaining_members() {
         let three = || ensemble("orders").voters(3).leader(1);
         for (example, place, chosen, loss) in [
             (three(), Place::Outside, ["n1", "", ""], Loss::Margin),
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_without_members_is_said_and_cordoned_nodes_come_first() {
+    fn page_lists_unmatched_names_and_cordoned_nodes_first() {
         let page = asked(ensemble("orders").voters(5).leader(1), Place::Outside, ["n9", "", ""]);
         assert_eq!((page.affected, page.unmatched), (Some(vec![]), vec!["n9".into()]));
         let order: Vec<_> = page.domains.iter().map(|one| (one.name.as_str(), one.worst)).collect();

@@ -116,7 +116,7 @@ mod tests {
     use super::storable;
 
     #[test]
-    fn what_postgres_cannot_keep_is_replaced_and_the_rest_cut() {
+    fn sanitize_text_replaces_nul_and_truncates() {
         assert_eq!(storable("a\0b", 10), "a\u{fffd}b");
         assert_eq!(storable("äöü", 2), "äö");
     }

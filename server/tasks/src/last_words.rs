@@ -107,14 +107,14 @@ mod tests {
     }
 
     #[test]
-    fn log_without_a_cause_is_read_again_before_the_alert() {
+    fn unexplained_log_is_reread_before_alert() {
         let out = ensemble("orders").voters(3).leader(2).not_serving(3).status();
         let interval = |index: usize, ms| read_interval(&out, &out.members[index], out.members[2].since.unwrap().plus_ms(ms));
         assert_eq!([interval(2, 20_000), interval(2, 61_000), interval(0, 61_000)], [RETRY_UNEXPLAINED, AGAIN, AGAIN]);
     }
 
     #[test]
-    fn only_who_stays_out_is_read_and_after_a_minute_those_who_may_know_why() {
+    fn down_member_log_is_read_first_then_peer_logs() {
         let out = ensemble("orders").voters(3).leader(2).not_serving(3).status();
         let later = |ms| out.members[2].since.unwrap().plus_ms(ms);
         assert!(asked(&out, later(10_000)).is_empty());

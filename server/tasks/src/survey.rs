@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slow_answer_is_no_difference_of_clocks() {
+    fn slow_response_is_not_clock_skew() {
         let at = Timestamp::from_ms;
         let offset = |theirs| offset_s(at(100_900), at(theirs), at(103_500));
         assert_eq!([90_000, 100_000, 103_000, 110_000].map(offset), [-9, 0, 0, 6]);

@@ -32,7 +32,7 @@ fn taken(asked: &[Asked]) -> BTreeSet<Permission> {
 
 #[test]
 #[ignore = "reads the audit log of all other tests: `.ci/run` runs it after them"]
-fn the_tests_asked_for_nothing_but_what_the_roles_give() {
+fn requests_use_only_granted_permissions() {
     let asked = Asked::all(PANEL);
     let refused: Vec<_> = asked.iter().filter(|asked| asked.refused()).collect();
     assert!(refused.is_empty(), "{} of {} requests were refused: {refused:#?}", refused.len(), asked.len());
@@ -47,7 +47,7 @@ fn the_tests_asked_for_nothing_but_what_the_roles_give() {
 
 #[test]
 #[ignore = "reads the audit log of all other tests, including long ones: `make test-all` runs it after them"]
-fn the_tests_asked_for_all_that_the_roles_give() {
+fn every_granted_permission_is_used() {
     let (took, given) = (taken(&Asked::all(PANEL)), given_by_all());
     let unused: Vec<_> = given.difference(&took).filter(|permission| !NOT_ASKED_FOR_HERE.contains(permission)).collect();
     assert!(unused.is_empty(), "granted but never used: {unused:?}");

@@ -14,7 +14,7 @@ use serde_json::json;
 use crate::support::kube::{Site, spec};
 
 #[tokio::test]
-async fn a_bundle_becomes_an_ensemble_that_serves_and_writing_it_again_changes_nothing() {
+async fn bundle_serves_and_reapplying_changes_nothing() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-new");
     site.cluster.apply_bundle(&name, &spec(3), true).await.unwrap();
@@ -60,7 +60,7 @@ async fn a_bundle_becomes_an_ensemble_that_serves_and_writing_it_again_changes_n
 }
 
 #[tokio::test]
-async fn members_join_without_a_vote_and_leave_after_it_was_taken() {
+async fn members_gain_and_lose_votes_only_by_reconfig() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-grow");
     site.cluster.apply_bundle(&name, &spec(1), false).await.unwrap();
@@ -96,7 +96,7 @@ async fn members_join_without_a_vote_and_leave_after_it_was_taken() {
 }
 
 #[tokio::test]
-async fn a_member_whose_volume_was_lost_is_filled_by_the_others() {
+async fn member_resyncs_after_losing_its_volume() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-lost");
     site.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
@@ -130,7 +130,7 @@ async fn a_member_whose_volume_was_lost_is_filled_by_the_others() {
 
 /// A majority forms the ensemble. An initial member that starts later joins it and still gets its vote.
 #[tokio::test]
-async fn one_of_the_first_that_comes_late_has_its_vote() {
+async fn late_initial_member_becomes_voter() {
     let site = Site::new(Route::Auto).await;
     for version in ["3.8.6", "3.9.4"] {
         let name = site.name(&format!("zk-{}", version.replace('.', "-")));
@@ -154,7 +154,7 @@ async fn one_of_the_first_that_comes_late_has_its_vote() {
 }
 
 #[tokio::test]
-async fn every_version_on_offer_serves_from_the_same_bundle() {
+async fn bundle_serves_with_every_offered_version() {
     let site = Site::new(Route::Auto).await;
     for version in ["3.7.2", "3.8.6"] {
         let name = site.name(&format!("zk-{}", version.replace('.', "-")));
@@ -171,7 +171,7 @@ async fn every_version_on_offer_serves_from_the_same_bundle() {
 }
 
 #[tokio::test]
-async fn what_others_made_anew_under_the_name_is_never_noted_as_ours() {
+async fn mark_formed_refuses_different_uid() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-anew");
     let uid = site.cluster.apply_bundle(&name, &spec(1), false).await.unwrap();

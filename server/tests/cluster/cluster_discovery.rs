@@ -18,7 +18,7 @@ const BY_HAND: &str = include_str!("../fixtures/by_hand.yaml");
 const TWIN: &str = include_str!("../fixtures/of_one_label.yaml");
 
 #[tokio::test]
-async fn a_hand_written_ensemble_is_found_and_followed() {
+async fn hand_written_ensemble_is_discovered_and_tracked() {
     let site = Site::new(Route::Auto).await;
     site.write(BY_HAND).await;
     let seen = site
@@ -47,7 +47,7 @@ async fn a_hand_written_ensemble_is_found_and_followed() {
 }
 
 #[tokio::test]
-async fn a_member_is_reached_directly_and_through_the_port_forward() {
+async fn member_is_reachable_directly_and_by_port_forward() {
     let direct = Site::new(Route::Auto).await;
     direct.write(BY_HAND).await;
     direct.serving_alone("zk-hand").await;

@@ -36,7 +36,7 @@ async fn enabled(panel: &TestPanel, shell: &Shell) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_folder_is_checked_and_published_and_what_is_used_stays() {
+async fn package_commands_check_publish_enable_and_remove() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let (admin, viewer) = (shell(&panel, "admin").await, shell(&panel, "viewer").await);
@@ -81,7 +81,7 @@ async fn a_folder_is_checked_and_published_and_what_is_used_stays() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_operator_is_made_and_removed_from_a_shell() {
+async fn operator_commands_create_and_remove() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let (admin, place) = (shell(&panel, "admin").await, Place::new().await);

@@ -57,7 +57,7 @@ pub async fn pods_are_as_typed(ensemble: &TestEnsemble, terms: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn volumes_that_shall_go_with_the_ensemble_go_and_a_deletion_that_would_keep_them_is_refused() {
+async fn delete_policy_removes_volumes_and_blocks_retention() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -76,7 +76,7 @@ async fn volumes_that_shall_go_with_the_ensemble_go_and_a_deletion_that_would_ke
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn data_in_pods_is_warned_of_in_the_plan_and_on_the_page_as_long_as_it_lies_there() {
+async fn ephemeral_storage_raises_finding() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;

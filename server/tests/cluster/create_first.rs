@@ -10,7 +10,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_empty_cluster_gets_its_first_ensemble_by_one_click() {
+async fn one_click_creates_first_ensemble() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::support::credentials::{add, guarded, read};
 use crate::support::{
+    credentials::{add, guarded, read},
     ensemble::TestEnsemble,
     made::create,
     operations::succeeded,
@@ -13,7 +13,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_super_user_of_an_ensemble_made_here_is_there_for_its_administrators() {
+async fn super_credential_is_used_only_for_admins() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

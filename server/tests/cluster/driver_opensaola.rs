@@ -122,7 +122,7 @@ async fn has_a_password_of_its_own(ensemble: &TestEnsemble) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_opensaola_runs_is_made_scaled_and_restarted_through_its_middleware() {
+async fn opensaola_lifecycle_goes_through_middleware() {
     let _turn = platform().await;
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;

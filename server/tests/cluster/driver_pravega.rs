@@ -101,7 +101,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_pravegas_operator_runs_is_made_scaled_and_restarted_through_its_own_object() {
+async fn pravega_lifecycle_goes_through_zookeeper_cluster() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -222,7 +222,7 @@ async fn the_operator_replaces_the_pods_for_another_template(services: &Services
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_ends_again_and_again_is_reached_by_the_template_that_shall_heal_it() {
+async fn template_change_reaches_failing_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -242,7 +242,7 @@ async fn a_member_that_ends_again_and_again_is_reached_by_the_template_that_shal
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_image_that_cannot_be_pulled_is_named_and_nothing_is_begun_on_top_of_it() {
+async fn unpullable_image_is_reported_and_blocks_changes() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -265,7 +265,7 @@ async fn an_image_that_cannot_be_pulled_is_named_and_nothing_is_begun_on_top_of_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pravegas_operator_is_told_the_tag_and_watched_by_its_pods() {
+async fn pravega_upgrade_is_verified_on_pods() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -309,7 +309,7 @@ fn trouble(services: &Services, name: &EnsembleName, is_it: fn(&OwnerTrouble) ->
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_upgrade_that_came_to_nothing_is_repaired_and_only_the_pod_that_could_not_start_is_replaced() {
+async fn failed_upgrade_repair_replaces_only_stuck_pod() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;

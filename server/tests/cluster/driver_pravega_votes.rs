@@ -51,7 +51,7 @@ async fn client_of(ensemble: &TestEnsemble, pod: &str) -> Client {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_vote_that_a_killed_member_left_behind_is_taken_and_the_scale_goes_on() {
+async fn scale_down_removes_vote_of_killed_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;

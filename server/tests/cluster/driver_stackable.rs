@@ -162,7 +162,7 @@ async fn the_role_group_is_told_and_the_pods_are_read(services: &Services, ensem
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn stackables_object_is_made_stopped_started_and_deleted_and_its_operator_is_waited_for() {
+async fn stackable_lifecycle_waits_for_operator() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     applied(&ensemble, KIND).await;

@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_panel_of_one_namespace_needs_rights_there_alone() {
+async fn namespaced_server_needs_only_namespace_permissions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (name, namespace) = (ensemble.name(), &ensemble.namespace);

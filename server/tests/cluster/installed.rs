@@ -49,7 +49,7 @@ async fn ask_on(url: String, token: String, path: String) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_chart_installs_a_panel_that_is_rolled_under_a_running_operation_without_a_lost_request() {
+async fn chart_upgrade_during_operation_loses_no_request() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let namespace = ensemble.namespace.as_str();
     tokio::task::block_in_place(import_images);

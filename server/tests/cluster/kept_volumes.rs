@@ -51,7 +51,7 @@ async fn comes_back(form: CreateForm, kind: &str, panel: &TestPanel, ensemble: &
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_takes_over_what_a_deletion_kept_and_what_nobody_wants_goes_by_the_name_typed() {
+async fn retained_volumes_can_be_taken_over_or_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
@@ -74,7 +74,7 @@ async fn an_ensemble_takes_over_what_a_deletion_kept_and_what_nobody_wants_goes_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn so_does_one_that_pravegas_operator_runs() {
+async fn pravega_ensemble_takes_over_retained_volumes() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;
@@ -83,7 +83,7 @@ async fn so_does_one_that_pravegas_operator_runs() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn takeover_after_scale_down_uses_last_size_and_corrects_record() {
+async fn takeover_uses_last_size_and_corrects_record() {
     const RECORD: &str = "/zookeeper-operator/zk";
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
@@ -105,7 +105,7 @@ async fn takeover_after_scale_down_uses_last_size_and_corrects_record() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn takeover_shows_a_size_record_that_members_refuse() {
+async fn takeover_reports_unwritable_size_record() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;

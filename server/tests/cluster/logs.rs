@@ -23,7 +23,7 @@ SERVER_JVMFLAGS='-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1' exe
 "#;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn logs_are_merged_searched_and_explained_across_a_restart_and_show_no_secret() {
+async fn logs_are_merged_searched_explained_and_masked() {
     let shape = Shape { zoo_cfg: "maxClientCnxns=20\n", files: vec![("start.sh", START.into())], ..Shape::default() };
     let (ensemble, database) = (TestEnsemble::shaped(&test_cluster(), 2, &shape).await, TestDatabase::new().await);
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

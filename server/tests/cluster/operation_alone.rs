@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_two_panels_one_restarts_an_ensemble_and_the_other_waits_for_a_person() {
+async fn lease_pauses_second_servers_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let (one, other) = (TestDatabase::new().await, TestDatabase::new().await);
     let one = TestPanel::start(config(&one.url(), vec![ensemble.cluster()])).await;

@@ -43,7 +43,7 @@ fn server(change: Value) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes() {
+async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -93,7 +93,7 @@ async fn what_would_keep_a_new_pod_away_blocks_a_restart_before_the_old_one_goes
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_secret_that_goes_during_a_restart_costs_no_other_member() {
+async fn restart_pauses_when_secret_is_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

@@ -73,7 +73,7 @@ async fn say(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn settings_are_written_once_and_every_member_reads_them_at_its_restart_the_leader_last() {
+async fn configure_restarts_each_member_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -107,7 +107,7 @@ async fn settings_are_written_once_and_every_member_reads_them_at_its_restart_th
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn later_restarts_nothing_and_a_bad_value_is_named_by_its_field_at_every_door() {
+async fn configure_validates_fields_and_can_defer_restart() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -160,7 +160,7 @@ async fn later_restarts_nothing_and_a_bad_value_is_named_by_its_field_at_every_d
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_value_that_somebody_else_wrote_since_the_plan_is_not_written_over() {
+async fn configure_does_not_overwrite_concurrent_edit() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

@@ -100,7 +100,7 @@ async fn copies(services: &Services, name: &EnsembleName, intent: &Intent) -> Op
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_one_on_a_volume_keeps_all() {
+async fn standalone_restart_needs_data_and_log_on_volume() {
     let database = TestDatabase::new().await;
     let site = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![site.cluster()])).await;
@@ -147,7 +147,7 @@ async fn a_lone_member_whose_data_or_log_lies_in_its_pod_is_not_taken_away_and_o
 
 /// An init container wipes the data before each start, so the volume survives but its contents don't.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_comes_back_with_less_than_before_is_a_failure_and_never_done() {
+async fn restart_fails_if_member_loses_data() {
     let database = TestDatabase::new().await;
     let site = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![site.cluster()])).await;
@@ -168,7 +168,7 @@ async fn a_member_that_comes_back_with_less_than_before_is_a_failure_and_never_d
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn while_a_volume_is_being_deleted_nothing_is_stopped_and_a_restart_brings_a_new_one_with_the_data() {
+async fn terminating_volume_blocks_stop_until_restart() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

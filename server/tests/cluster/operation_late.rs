@@ -51,7 +51,7 @@ fn serving(services: &Services, name: &EnsembleName) -> u16 {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_that_came_up_after_its_creation_was_given_up_is_protected_and_two_lost_volumes_found_no_empty_one() {
+async fn late_ensemble_never_forms_quorum_without_data() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let shipped = config(&database.url(), vec![ensemble.cluster()]);

@@ -73,7 +73,7 @@ pub fn server(pod: &Pod) -> (Value, Value) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pod_template_is_written_once_and_every_pod_has_it_the_leader_last() {
+async fn template_change_reaches_every_pod_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -132,7 +132,7 @@ async fn a_pod_template_is_written_once_and_every_pod_has_it_the_leader_last() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_that_no_node_takes_stops_at_the_first_member_and_the_way_back_leaves_the_others_alone() {
+async fn unschedulable_template_affects_only_first_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -175,7 +175,7 @@ async fn one_that_no_node_takes_stops_at_the_first_member_and_the_way_back_leave
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_bad_field_is_named_at_every_door_and_what_somebody_else_wrote_is_not_written_over() {
+async fn template_change_rejects_bad_fields_and_stale_plan() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

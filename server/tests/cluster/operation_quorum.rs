@@ -21,7 +21,7 @@ use crate::support::{
 
 /// Voter 1 has five of seven votes, as in Altinity's ZooKeeper samples. An unweighted count would allow any one member to stop.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confirmed() {
+async fn restarting_decisive_voter_needs_confirmation() {
     let database = TestDatabase::new().await;
     let shape = Shape { zoo_cfg: include_str!("../fixtures/weighted.cfg"), ..Shape::default() };
     let ensemble = TestEnsemble::shaped(&test_cluster(), 3, &shape).await;
@@ -60,7 +60,7 @@ async fn a_voter_that_is_the_quorum_by_its_weight_goes_only_when_that_was_confir
 /// A drain can evict only while all members are Ready, which is between two restarts. The evicted member keeps serving for a while, but
 /// must not count towards the quorum.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_that_is_drained_in_the_middle_of_a_restart_does_not_cost_the_quorum() {
+async fn node_drain_during_restart_keeps_quorum() {
     let database = TestDatabase::new().await;
     let shape = Shape { budget: true, ends_after_s: 5, ..Shape::default() };
     let ensemble = TestEnsemble::shaped(&test_cluster(), 3, &shape).await;

@@ -21,7 +21,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_operation_holds_an_ensemble_and_people_can_pause_continue_and_end_it() {
+async fn operation_locks_ensemble_and_obeys_control_requests() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -63,7 +63,7 @@ async fn one_operation_holds_an_ensemble_and_people_can_pause_continue_and_end_i
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_changed_or_vanished_between_plan_and_confirmation_is_a_conflict() {
+async fn plan_is_outdated_after_pod_or_ensemble_is_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -88,7 +88,7 @@ async fn what_changed_or_vanished_between_plan_and_confirmation_is_a_conflict() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_postgres_nothing_is_done_and_reads_go_on() {
+async fn postgres_outage_stops_operations_but_not_reads() {
     let database = TestDatabase::new().await;
     let mut wire = Wire::to(&database.url());
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
@@ -120,7 +120,7 @@ async fn without_postgres_nothing_is_done_and_reads_go_on() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn abort_ends_a_wait_at_once() {
+async fn abort_interrupts_waiting_step() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let mut config = config(&database.url(), vec![ensemble.cluster()]);

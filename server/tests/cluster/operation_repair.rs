@@ -58,7 +58,7 @@ async fn kept(services: &Services, name: &EnsembleName) -> u64 {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn after_an_upgrade_that_came_to_nothing_nothing_is_stopped_and_the_image_of_the_others_comes_back() {
+async fn repair_restores_image_after_failed_upgrade() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -100,7 +100,7 @@ fn impatient(url: &str, ensemble: &TestEnsemble) -> Config {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn settings_by_which_the_first_member_does_not_come_up_go_back_to_their_values_of_before() {
+async fn repair_restores_settings_after_failed_change() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let name = ensemble.name();

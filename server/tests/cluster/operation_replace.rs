@@ -69,7 +69,7 @@ async fn filled(services: &Services, ensemble: &TestEnsemble, myid: MyId, claims
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_five_two_that_cannot_load_their_database_are_replaced_one_after_the_other_and_hold_all_znodes() {
+async fn replace_recovers_two_corrupt_members_of_five() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -103,7 +103,7 @@ async fn of_five_two_that_cannot_load_their_database_are_replaced_one_after_the_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_lost_member_of_pravegas_operator_is_replaced_and_holds_all_znodes() {
+async fn replace_recovers_corrupt_pravega_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(driver_pravega::panel_config(&database.url(), &ensemble)).await;

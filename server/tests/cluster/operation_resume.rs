@@ -28,7 +28,7 @@ fn restarts(operation: &Operation) -> (usize, bool) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_restart_goes_on_after_the_panel_was_killed_in_the_middle_of_it() {
+async fn restart_resumes_after_replica_is_killed() {
     let database = TestDatabase::new().await;
     let cluster = test_cluster();
     let ensemble = TestEnsemble::plain(&cluster, 3).await;

@@ -13,7 +13,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_restart_waits_while_the_api_server_is_away_and_goes_on_when_it_is_back() {
+async fn restart_resumes_after_api_server_outage() {
     let database = TestDatabase::new().await;
     let direct = test_cluster();
     let ensemble = TestEnsemble::plain(&direct, 3).await;

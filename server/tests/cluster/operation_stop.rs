@@ -36,7 +36,7 @@ async fn offered(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_stopped_ensemble_keeps_its_volumes_and_the_same_voters_come_back_with_the_same_data() {
+async fn stop_then_start_keeps_voters_and_data() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -105,7 +105,7 @@ const FAIL_READING_THE_STOP: &str = "
     alter table operation enable row level security, force row level security";
 
 #[tokio::test(flavor = "multi_thread")]
-async fn start_checks_for_lost_data_although_reading_the_stop_failed() {
+async fn start_checks_data_loss_despite_failed_stop_lookup() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -124,7 +124,7 @@ async fn start_checks_for_lost_data_although_reading_the_stop_failed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_voter_that_somebody_scaled_away_comes_back_with_the_others() {
+async fn start_restores_manually_removed_voter() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -143,7 +143,7 @@ async fn a_voter_that_somebody_scaled_away_comes_back_with_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_panel_can_be_started() {
+async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -181,7 +181,7 @@ async fn a_page_stops_only_by_the_name_typed_and_what_was_stopped_beside_the_pan
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_somebody_else_made_is_not_stopped_and_it_is_said_why() {
+async fn stop_is_blocked_for_foreign_stateful_set() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

@@ -71,7 +71,7 @@ async fn told_by_one_panel_and_watched_by_another(database: &TestDatabase, ensem
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn kubernetes_is_told_once_to_roll_a_stateful_set_although_the_panel_is_killed_meanwhile() {
+async fn rollout_is_triggered_once_across_failover() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let asked = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -96,7 +96,7 @@ async fn kubernetes_is_told_once_to_roll_a_stateful_set_although_the_panel_is_ki
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pravegas_operator_is_told_once_to_restart_and_watched_by_its_pods() {
+async fn pravega_restart_is_triggered_once_across_failover() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let asked = TestPanel::start(driver_pravega::panel_config(&database.url(), &ensemble)).await;
@@ -110,7 +110,7 @@ async fn pravegas_operator_is_told_once_to_restart_and_watched_by_its_pods() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_action_of_opensaola_that_nobody_acts_on_is_known_within_a_minute_and_leaves_nothing_behind() {
+async fn ignored_opensaola_action_times_out_and_cleans_up() {
     let _turn = platform().await;
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
@@ -153,7 +153,7 @@ async fn an_action_of_opensaola_that_nobody_acts_on_is_known_within_a_minute_and
 
 /// The page offers the restart methods in a plain form, and the CLI accepts the same values.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_page_the_command_and_rest_ask_by_whom() {
+async fn page_cli_and_rest_accept_restart_method() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in().await;
     // The plan is blocked until the single member has reported its data directories.

@@ -67,7 +67,7 @@ pub fn versions(services: &Services, name: &EnsembleName) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_upgrade_takes_the_leader_last_and_every_member_answers_the_new_version() {
+async fn upgrade_reaches_every_member_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;
@@ -107,7 +107,7 @@ async fn an_upgrade_takes_the_leader_last_and_every_member_answers_the_new_versi
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_image_that_cannot_be_pulled_ends_an_upgrade_at_the_first_member() {
+async fn unpullable_image_fails_upgrade_at_first_member() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;

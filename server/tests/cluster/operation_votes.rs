@@ -31,7 +31,7 @@ async fn pod_ips(ensemble: &TestEnsemble) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn votes_whose_answers_are_lost_are_looked_up_and_the_operation_ends_with_the_truth() {
+async fn scale_succeeds_despite_lost_reconfig_responses() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -57,7 +57,7 @@ async fn votes_whose_answers_are_lost_are_looked_up_and_the_operation_ends_with_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_that_somebody_scaled_beside_the_panel_is_put_right_in_both_directions() {
+async fn scale_repairs_manual_scaling_in_both_directions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -85,7 +85,7 @@ async fn an_ensemble_that_somebody_scaled_beside_the_panel_is_put_right_in_both_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_is_lost_is_scaled_away_and_its_vote_goes_in_the_same_commit() {
+async fn scale_down_removes_lost_voter_in_same_reconfig() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

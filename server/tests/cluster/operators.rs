@@ -63,7 +63,7 @@ fn hidden(page: &str, name: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_operator_is_made_by_the_form_and_removed_when_nothing_lives_by_it() {
+async fn forms_create_operator_and_remove_it_once_unused() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -130,7 +130,7 @@ async fn an_operator_is_made_by_the_form_and_removed_when_nothing_lives_by_it() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() {
+async fn ha_operator_has_three_pods_and_unique_name() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -181,7 +181,7 @@ async fn three_pods_make_it_highly_available_and_its_name_is_taken_everywhere() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn second_operator_of_a_namespace_is_listed_as_waiting_for_the_first() {
+async fn second_operator_in_namespace_waits_for_first() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     enabled(&panel.panel.services).await;
@@ -215,7 +215,7 @@ mod exclusive {
 
     #[tokio::test(flavor = "multi_thread")]
     #[ignore = "no other test may have a ZookeeperCluster of its own meanwhile: `make test-all` runs it alone"]
-    async fn an_operator_is_upgraded_and_keeps_its_own_fields_unless_others_live_on_the_definition() {
+    async fn upgrade_keeps_custom_fields_and_protects_crd_users() {
         let _turn = platform().await;
         let (panel, _database) = signed_in().await;
         let services = &panel.panel.services;

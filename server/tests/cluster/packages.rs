@@ -70,7 +70,7 @@ async fn audited(services: &Services) -> Vec<(String, AuditResult, Option<String
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_package_is_checked_and_published_and_serves_until_another_does() {
+async fn package_can_be_published_disabled_and_removed() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -124,7 +124,7 @@ async fn a_package_is_checked_and_published_and_serves_until_another_does() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_bad_archive_is_refused_with_every_fault_at_its_file_and_what_serves_stays() {
+async fn invalid_archive_is_refused_with_errors_per_file() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -155,7 +155,7 @@ async fn a_bad_archive_is_refused_with_every_fault_at_its_file_and_what_serves_s
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_package_that_could_not_be_installed_is_healed() {
+async fn heal_restores_previous_package_after_failed_install() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -181,7 +181,7 @@ async fn a_package_that_could_not_be_installed_is_healed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_package_that_could_not_be_installed_takes_no_other_away_later() {
+async fn failed_package_does_not_disable_another_later() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let services = &panel.panel.services;
@@ -218,7 +218,7 @@ async fn a_package_that_could_not_be_installed_takes_no_other_away_later() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_used_is_neither_disabled_nor_removed() {
+async fn package_in_use_cannot_be_disabled_or_removed() {
     let _turn = platform().await;
     let (panel, _database) = signed_in().await;
     let before = serving(&panel.panel.services).await;
@@ -241,7 +241,7 @@ async fn what_is_used_is_neither_disabled_nor_removed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn operators_and_actions_of_the_platform_are_shown_in_its_own_words_and_stay_when_it_collects_them() {
+async fn platform_actions_stay_listed_after_deletion() {
     let _turn = platform().await;
     let (panel, database) = signed_in().await;
     let services = &panel.panel.services;

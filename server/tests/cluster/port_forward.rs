@@ -23,7 +23,7 @@ use crate::support::{
 const CHILDREN: usize = 4_000;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_import_a_measurement_and_a_restore_fail_with_their_session_and_end_when_repeated() {
+async fn import_usage_and_restore_can_be_retried_after_disconnect() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (database, folder, (wire, kubeconfig)) = (TestDatabase::new().await, tempfile::tempdir().unwrap(), wired_kubeconfig().await);
     let cluster = ClusterConfig { kubeconfig: Some(kubeconfig.path().into()), route: Route::PortForward, ..ensemble.cluster() };
@@ -82,7 +82,7 @@ async fn an_import_a_measurement_and_a_restore_fail_with_their_session_and_end_w
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn members_are_asked_through_the_port_forward_as_well() {
+async fn members_are_polled_through_port_forward() {
     let name = name_of(Members::shared().await);
     let reader = Reader::start(Route::PortForward).await;
     let (status, _) = reader.until(&name, "all serve", |status| status.health == Health::Serves && status.data_size.is_some()).await;

@@ -45,7 +45,7 @@ async fn reaches(ci: &Program, id: &str, state: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_command_of_a_plan_page_creates_scales_and_restarts_and_rest_pauses_continues_and_aborts() {
+async fn curl_commands_start_operations_that_rest_controls() {
     let nowhere = TestEnsemble::nowhere(&test_cluster()).await;
     let (panel, _database) = signed_in().await;
     let namespace = nowhere.namespace.as_str();

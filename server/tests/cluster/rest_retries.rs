@@ -31,7 +31,7 @@ async fn ready(panel: &TestPanel, ci: &Program, namespace: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_retried_create_makes_one_ensemble_also_at_once_and_after_the_panel_started_anew() {
+async fn create_is_idempotent_across_races_and_restarts() {
     let nowhere = TestEnsemble::nowhere(&test_cluster()).await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![nowhere.cluster()])).await;

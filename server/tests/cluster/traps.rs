@@ -50,7 +50,7 @@ async fn is_in_the_way(services: &Services, name: &EnsembleName, is_it: fn(&Owne
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_somebody_does_below_a_middleware_is_named_and_nothing_is_written_over_it() {
+async fn changes_below_middleware_are_reported_and_block_plans() {
     let _turn = platform().await;
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
@@ -115,7 +115,7 @@ fn stateful_set(name: &str, owner: Value) -> StatefulSet {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_an_operator_makes_once_more_for_an_object_that_is_gone_is_no_ensemble() {
+async fn stateful_set_of_deleted_owner_is_not_listed() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(crate::driver_pravega::panel_config(&database.url(), &ensemble)).await;

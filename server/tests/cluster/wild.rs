@@ -72,7 +72,7 @@ fn ids(status: &EnsembleStatus, votes: bool) -> Vec<MyId> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ensembles_as_people_run_them_are_shown_once_and_judged_by_their_members_word() {
+async fn sample_layouts_are_listed_once_and_healthy() {
     let (panel, database) = signed_in().await;
     // One at a time: this many servers at once would starve the members of other tests.
     for (file, name, voters, observers) in SERVE {
@@ -107,7 +107,7 @@ async fn is_one_in_an_outage(site: &Site, database: &TestDatabase) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_only_its_own_word_gives_away_is_found() {
+async fn anonymous_server_is_discovered_by_srvr_probe() {
     let (panel, _database) = signed_in().await;
     let site = sample("nothing-but-an-image").await;
     let says_so = |status: &EnsembleStatus| status.evidence.first().is_some_and(|evidence| evidence.fact == "answers srvr");
@@ -116,7 +116,7 @@ async fn a_server_that_only_its_own_word_gives_away_is_found() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_whose_others_were_scaled_away_says_what_brings_them_back() {
+async fn member_without_peers_names_workload_to_scale() {
     let (panel, _database) = signed_in().await;
     let site = sample("scaled-to-one").await;
     let wants = |finding: &Finding| matches!(finding, Finding::LooksForOthers { myid: 1, object } if object == "StatefulSet willow");
@@ -140,7 +140,7 @@ async fn faulty(panel: &TestPanel, name: &EnsembleName) -> Vec<(Vec<MyId>, Serve
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn members_that_never_meet_and_members_with_each_others_id_say_why() {
+async fn unknown_hosts_and_swapped_ids_are_diagnosed() {
     let (panel, _database) = signed_in().await;
     let (strangers, swapped) = (sample("members-never-meet").await, sample("ids-swapped").await);
     let found = faulty(&panel, &swapped.name("poplar")).await;
@@ -155,7 +155,7 @@ async fn members_that_never_meet_and_members_with_each_others_id_say_why() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_person_hides_what_is_no_ensemble_and_shows_it_again() {
+async fn user_can_hide_and_unhide_ensemble() {
     let (panel, _database) = signed_in().await;
     let site = sample("confluent-one-port").await;
     let name = site.name("lagoon");

@@ -21,7 +21,7 @@ fn line(members: &Members, myid: u8) -> String {
 }
 
 #[tokio::test]
-async fn a_vote_is_taken_and_given_back_against_the_version_that_was_read() {
+async fn reconfig_requires_current_version_and_super_user() {
     let members = Members::start("reconfig", 3, "3.9.4").await;
     let user = SuperUser::sign_in(&members.addresses, &SecretString::from("secret")).await.unwrap();
     let before = user.config().await.unwrap();
@@ -69,7 +69,7 @@ async fn led(members: &Members) -> (u8, Vec<u8>) {
 }
 
 #[tokio::test]
-async fn several_join_and_leave_in_one_commit_also_with_the_leader_among_them() {
+async fn one_reconfig_changes_several_voters_including_leader() {
     for version in ["3.7.2", "3.8.6", "3.9.4"] {
         let members = Members::start("together", 3, version).await;
         let secret = SecretString::from("secret");
@@ -92,7 +92,7 @@ async fn several_join_and_leave_in_one_commit_also_with_the_leader_among_them() 
 }
 
 #[tokio::test]
-async fn a_change_whose_answer_does_not_come_is_found_made() {
+async fn reconfig_is_applied_despite_lost_response() {
     let members = Members::start("unanswered", 3, "3.9.4").await;
     let (_, others) = led(&members).await;
     let before = config(&members).await;
@@ -107,7 +107,7 @@ async fn a_change_whose_answer_does_not_come_is_found_made() {
 }
 
 #[tokio::test]
-async fn a_standalone_server_has_no_configuration_and_tells_who_its_super_user_is() {
+async fn standalone_has_no_config_but_verifies_super_user() {
     let members = Members::start("alone", 1, "3.9.4").await;
     let user = SuperUser::sign_in(&members.addresses, &SecretString::from("secret")).await.unwrap();
     let refused = user.config().await.unwrap_err();

@@ -24,7 +24,7 @@ async fn audited(panel: &TestPanel, actor: &str) -> Vec<(AuditAction, AuditResul
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_may_not_be_seen_is_neither_listed_nor_counted() {
+async fn hidden_ensembles_are_not_listed_or_counted() {
     let (panel, _database) = signed_in().await;
     let shared = Members::shared().await;
     known(&panel).await;
@@ -43,7 +43,7 @@ async fn what_may_not_be_seen_is_neither_listed_nor_counted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_change_of_binding_acts_on_an_open_stream_within_a_second() {
+async fn removing_binding_updates_open_stream() {
     let (panel, _database) = signed_in().await;
     let shared = Members::shared().await;
     let scope = format!("test/{}", shared.namespace);
@@ -78,7 +78,7 @@ async fn a_change_of_binding_acts_on_an_open_stream_within_a_second() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn disabling_an_account_ends_its_session_its_stream_and_its_tokens() {
+async fn disabling_account_ends_session_and_stream() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = actor::admin("admin");
     let mei = somebody(&panel, "mei", "viewer", "*").await;
@@ -92,7 +92,7 @@ async fn disabling_an_account_ends_its_session_its_stream_and_its_tokens() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_session_that_an_administrator_ends_is_over_at_once() {
+async fn session_ended_by_admin_is_rejected_immediately() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
@@ -103,7 +103,7 @@ async fn a_session_that_an_administrator_ends_is_over_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_last_administrator_stays() {
+async fn last_admin_cannot_be_unbound_or_disabled() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = actor::admin("admin");
     let people = panel.panel.services.list_people(&admin, &Default::default()).await.unwrap();
@@ -120,7 +120,7 @@ async fn the_last_administrator_stays() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_administrator_of_a_part_binds_roles_there_and_nowhere_else() {
+async fn scoped_admin_binds_roles_only_within_scope() {
     let (panel, _database) = signed_in().await;
     let jonas = somebody(&panel, "jonas", "admin", "test/orders").await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
@@ -136,7 +136,7 @@ async fn an_administrator_of_a_part_binds_roles_there_and_nowhere_else() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn refusals_are_audited_once_a_minute_and_name_the_verb() {
+async fn repeated_refusals_are_audited_once() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "*").await;
     for _ in 0..5 {
@@ -147,7 +147,7 @@ async fn refusals_are_audited_once_a_minute_and_name_the_verb() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_new_secret_is_in_the_answer_and_nowhere_else() {
+async fn token_secret_is_shown_once_and_not_stored() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let answer = panel.post("/access/tokens", &[("name", "ci"), ("role", "viewer"), ("scope", "*"), ("days", "30")]).await;
     let page = answer.text().await.unwrap();
@@ -168,7 +168,7 @@ async fn a_new_secret_is_in_the_answer_and_nowhere_else() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_wrong_in_a_form_of_access_is_named_and_nothing_typed_is_lost() {
+async fn invalid_access_form_names_field_and_keeps_input() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     for (form, field) in [
         ([("name", ""), ("kind", "person"), ("role", "viewer"), ("scope", "*")], "Name"),

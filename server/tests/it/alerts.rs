@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn receivers_that_are_slow_refuse_or_answer_nonsense_are_tried_again_and_hold_up_no_other() {
+async fn failing_receivers_are_retried_without_blocking_others() {
     let (database, sound, refusing) = (TestDatabase::new().await, Hook::answering(200).await, Hook::answering(503).await);
     let (slow, babbling) = (TcpListener::bind("127.0.0.1:0").await.unwrap(), TcpListener::bind("127.0.0.1:0").await.unwrap());
     let [slow_at, babbling_at] = [&slow, &babbling].map(|listener| listener.local_addr().unwrap());

@@ -20,7 +20,7 @@ use tokio::net::TcpListener;
 use crate::support::bucket::TestBucket;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_file_is_there_whole_or_not_at_all() {
+async fn put_stores_file_atomically() {
     let (bucket, folder) = (TestBucket::start().await, tempfile::tempdir().unwrap());
     // Large enough for a multipart upload of more than two parts.
     let pieces: Vec<Bytes> = (0..11).map(|n| vec![n; 1 << 20].into()).collect();
@@ -41,7 +41,7 @@ async fn a_file_is_there_whole_or_not_at_all() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_bucket_that_cannot_be_used_says_why_and_never_its_signed_address() {
+async fn bucket_errors_give_cause_without_signed_url() {
     let bucket = TestBucket::start().await;
     let right = bucket.config.s3.clone().unwrap();
     let refused = async |s3| {
@@ -56,7 +56,7 @@ async fn a_bucket_that_cannot_be_used_says_why_and_never_its_signed_address() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn upload_retries_errors_and_cuts_equal_parts() {
+async fn upload_retries_errors_and_sends_equal_parts() {
     let seen = Arc::new(Mutex::new(Vec::new()));
     let requests = seen.clone();
     // Each request fails once. The namespace is that of Alibaba's OSS.

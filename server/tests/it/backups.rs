@@ -26,7 +26,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
+async fn scheduled_backup_can_be_downloaded_and_imported() {
     let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -85,7 +85,7 @@ async fn an_ensemble_is_backed_up_by_itself_and_comes_back_from_the_file() {
 }
 
 #[tokio::test]
-async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
+async fn backup_claim_is_exclusive_until_abandoned() {
     let database = TestDatabase::new().await;
     let store = Store::connect_lazy(&database.url().into()).unwrap();
     let name = EnsembleName::new("alpha", "orders", "zk");
@@ -119,7 +119,7 @@ async fn one_replica_makes_a_backup_and_another_takes_over_what_was_given_up() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_backup_in_a_bucket_is_restored_only_into_an_empty_ensemble_and_compared() {
+async fn bucket_restore_needs_empty_target_and_is_verified() {
     let no_snapshots = Shape { zoo_cfg: "admin.snapshot.enabled=false\n", ..Shape::default() };
     let (old, new) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::shaped(&test_cluster(), 1, &no_snapshots).await);
     let (database, bucket) = (TestDatabase::new().await, TestBucket::start().await);

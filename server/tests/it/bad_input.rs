@@ -66,7 +66,7 @@ async fn text(answer: Response) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_mistyped_field_of_a_new_ensemble_is_named_and_nothing_typed_is_lost() {
+async fn create_form_marks_invalid_field_and_keeps_input() {
     let (panel, _database) = panel(vec![test_cluster()]).await;
     for (field, value) in MISTYPED {
         let form = typed(field, value);
@@ -93,7 +93,7 @@ async fn every_mistyped_field_of_a_new_ensemble_is_named_and_nothing_typed_is_lo
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_second_confirmation_meets_the_operation_that_runs() {
+async fn second_confirmation_conflicts_with_running_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = panel(vec![ensemble.cluster()]).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
@@ -111,7 +111,7 @@ async fn a_second_confirmation_meets_the_operation_that_runs() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_is_shown() {
+async fn znode_page_handles_bad_paths_and_large_binary_data() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = panel(vec![ensemble.cluster()]).await;
     serves(&panel.panel.services, &ensemble.name()).await;
@@ -149,7 +149,7 @@ async fn znode_paths_that_are_malformed_or_gone_say_so_and_a_megabyte_of_binary_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_whose_api_server_does_not_answer_leaves_the_others_usable() {
+async fn unreachable_cluster_does_not_affect_others() {
     let nobody = tempfile::NamedTempFile::new().unwrap();
     let kubeconfig = "{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}], \
          clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}], users: [{name: u, user: {token: none}}]}";

@@ -15,7 +15,7 @@ async fn page(client: &Client, url: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn below_a_path_every_address_begins_with_it() {
+async fn all_urls_start_with_base_path() {
     let database = TestDatabase::new().await;
     let variables = [
         ("MENAGERIE_PUBLIC_URL", "https://tools.example/a/menagerie/"),

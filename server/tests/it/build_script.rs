@@ -49,7 +49,7 @@ impl BuildScript {
 }
 
 #[test]
-fn release_build_compiles_the_page_with_the_servers_setting() {
+fn release_build_passes_erase_setting_to_frontend() {
     let script = BuildScript::compile();
     for server_erases in [true, false] {
         let output = script.run_for_release(server_erases, None);
@@ -60,7 +60,7 @@ fn release_build_compiles_the_page_with_the_servers_setting() {
 }
 
 #[test]
-fn release_build_refuses_a_given_page_with_another_setting() {
+fn release_build_rejects_mismatched_prebuilt_frontend() {
     assert!(fs::read_to_string(repository("frontend/src/lib.rs")).unwrap().contains(&format!("pub fn {MARKER}()")));
     let (script, page) = (BuildScript::compile(), tempfile::tempdir().unwrap());
     for (server_erases, page_erases) in [(true, true), (true, false), (false, true), (false, false)] {

@@ -15,7 +15,7 @@ use crate::support::{
 
 /// The bundle contains compiled Java because members have no compiler.
 #[test]
-fn the_compiled_probes_are_what_their_source_makes() {
+fn compiled_probes_match_source() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("kubernetes/src/bundle");
     let made = tempfile::tempdir().unwrap();
     let compiler = program("javac")
@@ -29,7 +29,7 @@ fn the_compiled_probes_are_what_their_source_makes() {
 }
 
 #[tokio::test]
-async fn a_bundle_names_no_user_where_the_cluster_chooses_them() {
+async fn bundle_omits_run_as_user_on_openshift() {
     let site = Site::new(Route::Auto).await;
     let name = site.name("zk-any");
     let names_user = || site.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));

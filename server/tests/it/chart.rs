@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::support::installed::tried;
 
 #[tokio::test]
-async fn an_api_server_accepts_all_that_the_chart_can_make_and_openshift_is_told_no_users() {
+async fn chart_is_valid_and_omits_user_ids_on_openshift() {
     let folder = tempfile::tempdir().unwrap();
     let values = folder.path().join("values.json");
     let everything = json!({

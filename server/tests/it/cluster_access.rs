@@ -30,7 +30,7 @@ async fn lets_in(cluster: &Cluster) {
 }
 
 #[tokio::test]
-async fn a_kubeconfig_that_comes_late_or_with_a_token_that_has_ended_is_taken_once_it_is_right() {
+async fn cluster_recovers_when_kubeconfig_is_fixed() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("kubeconfig");
     let (cluster, watching) = watched(path.clone(), Route::Auto, None).await;
@@ -47,7 +47,7 @@ async fn a_kubeconfig_that_comes_late_or_with_a_token_that_has_ended_is_taken_on
 
 /// The test runs on a single thread, so it notices if a slow plugin blocks other tasks.
 #[tokio::test]
-async fn a_program_that_signs_in_may_be_missing_fail_or_take_long_and_holds_up_nobody() {
+async fn exec_plugin_failures_are_reported_without_blocking() {
     let folder = tempfile::tempdir().unwrap();
     let program = folder.path().join("sign-in");
     let name = program.display().to_string();

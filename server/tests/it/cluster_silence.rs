@@ -32,7 +32,7 @@ async fn sees(site: &Site, cluster: &Cluster, replicas: u16) {
 }
 
 #[tokio::test]
-async fn a_cluster_that_is_cut_off_is_silent_keeps_what_it_knew_and_heals() {
+async fn disconnected_cluster_keeps_cache_and_recovers() {
     let site = Site::new(Route::Auto).await;
     site.write(OPTED_IN).await;
     let (wire, cluster, _watching, _kubeconfig) = over_a_wire().await;
@@ -53,7 +53,7 @@ async fn a_cluster_that_is_cut_off_is_silent_keeps_what_it_knew_and_heals() {
 }
 
 #[tokio::test]
-async fn watches_that_died_quietly_are_made_anew_within_a_minute() {
+async fn stalled_watches_restart_within_a_minute() {
     let site = Site::new(Route::Auto).await;
     site.write(OPTED_IN).await;
     let (wire, cluster, _watching, _kubeconfig) = over_a_wire().await;
@@ -73,7 +73,7 @@ async fn watches_that_died_quietly_are_made_anew_within_a_minute() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_takes_connections_and_says_nothing_is_silent_too() {
+async fn hanging_cluster_is_unreachable() {
     let site = Site::new(Route::Auto).await;
     let (wire, cluster, _watching, _kubeconfig) = over_a_wire().await;
     site.until("readiness", async || cluster.state().ready.then_some(())).await;
@@ -85,7 +85,7 @@ async fn a_cluster_that_takes_connections_and_says_nothing_is_silent_too() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_never_answered_is_silent_and_stops_nobody() {
+async fn unreachable_cluster_does_not_block_startup() {
     let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let file = changed_kubeconfig(|access| access.clusters[0].cluster.as_mut().unwrap().server = Some(format!("https://{nobody}")));
     let started_at = Instant::now();
@@ -99,7 +99,7 @@ async fn a_cluster_that_never_answered_is_silent_and_stops_nobody() {
 }
 
 #[tokio::test]
-async fn a_kind_that_is_forbidden_leaves_the_others_alone() {
+async fn forbidden_kind_does_not_affect_other_watches() {
     let site = Site::new(Route::Auto).await;
     site.write(OPTED_IN).await;
     let reader = Identity::new(&site.client, &site.namespace).await.may_read_a_part().await;

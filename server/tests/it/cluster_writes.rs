@@ -20,7 +20,7 @@ use crate::support::{
 };
 
 #[tokio::test]
-async fn late_writes_are_conflicts_and_nothing_of_others_is_taken_over() {
+async fn stale_writes_and_takeovers_are_conflicts() {
     let site = Site::among_others(Route::Auto).await;
     let cluster = &site.cluster;
     site.write(include_str!("../fixtures/opted_in.yaml")).await;

@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_something() {
+async fn cli_prints_tables_or_json_and_sets_exit_code() {
     let shared = Members::shared().await;
     let (panel, _database) = signed_in().await;
     let name = format!("test/{}/zk", shared.namespace);
@@ -50,7 +50,7 @@ async fn people_get_tables_scripts_get_json_and_both_get_a_code_that_means_somet
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
+async fn cli_plans_confirms_and_waits_for_operation() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     // A single member can't be restarted until it has reported its data directory.
@@ -92,7 +92,7 @@ async fn a_plan_is_read_confirmed_by_its_fingerprint_and_waited_for() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn watching_prints_a_line_for_each_change_until_the_panel_is_gone() {
+async fn watch_prints_changes_until_server_stops() {
     let shared = Members::shared().await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
@@ -108,7 +108,7 @@ async fn watching_prints_a_line_for_each_change_until_the_panel_is_gone() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn shells_complete_it_and_the_audit_is_verified_from_one() {
+async fn cli_generates_completions_and_verifies_audit() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let shell = Shell::new(&panel.url, "");
     for name in ["bash", "zsh", "fish"] {

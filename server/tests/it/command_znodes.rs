@@ -5,7 +5,7 @@ use std::fs;
 use crate::support::{members::Members, panel::signed_in_to, people::program, shell::Shell};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_tree_goes_into_a_folder_is_edited_there_and_comes_back_somewhere_else() {
+async fn znode_tree_round_trips_through_directory() {
     let shared = Members::shared().await;
     let (panel, _database) = signed_in_to(shared.cluster()).await;
     let name = format!("test/{}/zk", shared.namespace);

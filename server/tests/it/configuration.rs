@@ -13,7 +13,7 @@ fn refused(toml: &str, variable: Option<(&str, &str)>) -> String {
 }
 
 #[test]
-fn a_configuration_that_cannot_be_used_ends_the_command_and_names_the_key() {
+fn invalid_config_exits_and_names_key() {
     let sound = "database_url = 'postgres:///m'\n[[clusters]]\nname = 'alpha'\n";
     let by_variable = refused(sound, Some(("MENAGERIE_PROBE__SRVR_INTERVAL_MS", "often")));
     assert!(by_variable.contains("`probe.srvr_interval_ms`") && by_variable.contains("environment"), "{by_variable}");

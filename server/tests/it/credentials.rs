@@ -19,7 +19,7 @@ use crate::support::{
 };
 
 #[tokio::test]
-async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
+async fn credential_is_used_only_for_permitted_roles() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = known(&panel).await;
     let [viewer, editor, admin] =
@@ -52,7 +52,7 @@ async fn a_credential_opens_what_an_acl_closes_to_those_whom_it_is_for() {
 }
 
 #[tokio::test]
-async fn a_credential_that_cannot_be_kept_names_its_field_and_nothing_typed_but_the_password_is_lost() {
+async fn credential_form_error_keeps_input_except_password() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let form = |name: &'static str, scope: &'static str| {
         [("kind", "digest"), ("name", name), ("password", "open sesame"), ("scope", scope), ("used_for", "znode_read")]
@@ -75,7 +75,7 @@ async fn a_credential_that_cannot_be_kept_names_its_field_and_nothing_typed_but_
 const JAAS: &str = "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app=\"open sesame\"; };";
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_that_asks_for_sasl_takes_who_is_right_and_says_who_is_not() {
+async fn sasl_ensemble_requires_correct_password() {
     let database = TestDatabase::new().await;
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
     let ensemble = TestEnsemble::shaped(&test_cluster(), 1, &Shape { zoo_cfg, jaas: JAAS, ..Shape::default() }).await;
@@ -94,7 +94,7 @@ async fn an_ensemble_that_asks_for_sasl_takes_who_is_right_and_says_who_is_not()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn editor_of_one_path_uses_the_editors_credential_only_there() {
+async fn path_editor_uses_credential_only_within_scope() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let ensemble = known(&panel).await;
     let admin = program(&panel, "admin", "*").await;
@@ -111,7 +111,7 @@ async fn editor_of_one_path_uses_the_editors_credential_only_there() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn hash_of_a_shared_credential_is_not_copied_to_where_exports_show_it() {
+async fn znode_copy_does_not_leak_credential_hash() {
     let (database, cluster) = (TestDatabase::new().await, test_cluster());
     let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
     let panel = TestPanel::start(config(&database.url(), vec![cluster])).await;

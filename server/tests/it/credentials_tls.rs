@@ -39,7 +39,7 @@ async fn add(admin: &Program, certificates: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_that_speaks_only_tls_opens_to_the_right_certificates_and_says_what_is_wrong_with_others() {
+async fn tls_only_ensemble_explains_certificate_errors() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let ensemble = ensemble(&authority, 2181).await;
     let (panel, admin, address) = panel(&database, &ensemble).await;
@@ -65,7 +65,7 @@ async fn an_ensemble_that_speaks_only_tls_opens_to_the_right_certificates_and_sa
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_certificate_opens_by_the_port_with_tls_what_an_acl_closes_at_the_one_without() {
+async fn client_certificate_satisfies_x509_acl() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let ensemble = ensemble(&authority, 2281).await;
     let (_panel, admin, address) = panel(&database, &ensemble).await;
@@ -82,7 +82,7 @@ async fn a_certificate_opens_by_the_port_with_tls_what_an_acl_closes_at_the_one_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ensemble_with_only_tls_on_any_port_is_unknown_until_it_can_be_polled() {
+async fn tls_only_ensemble_is_unknown_without_certificate() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();

@@ -117,7 +117,7 @@ async fn ask(panel: &TestPanel, method: &str, path: &str) -> reqwest::Response {
 }
 
 #[test]
-fn every_address_of_the_router_is_walked_here() {
+fn endpoint_lists_cover_every_route() {
     let table = include_str!("../../src/http.rs");
     let mut named: Vec<String> =
         table.split(".route(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()).map(filled).collect();
@@ -129,7 +129,7 @@ fn every_address_of_the_router_is_walked_here() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_stranger_gets_to_the_sign_in_page_and_no_further() {
+async fn anonymous_requests_require_sign_in() {
     let (panel, _database) = panel().await;
     for path in pages().iter().filter(|path| !OPEN.contains(&path.as_str())) {
         let answer = ask(&panel, "GET", path).await;
@@ -146,7 +146,7 @@ async fn a_stranger_gets_to_the_sign_in_page_and_no_further() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_administrator_meets_no_server_error_whatever_is_named() {
+async fn unknown_names_cause_no_server_error() {
     let (panel, _database) = panel().await;
     panel.sign_in().await;
     for path in pages() {
@@ -160,7 +160,7 @@ async fn the_administrator_meets_no_server_error_whatever_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_form_of_a_foreign_page_changes_nothing() {
+async fn cross_site_form_is_rejected() {
     let (panel, _database) = panel().await;
     panel.sign_in().await;
     let foreign = panel.client.post(format!("{}/logout", panel.url)).header("sec-fetch-site", "cross-site").send().await.unwrap();
@@ -169,7 +169,7 @@ async fn a_form_of_a_foreign_page_changes_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_forged_cookie_is_nobodys() {
+async fn forged_cookie_is_anonymous() {
     let (panel, _database) = panel().await;
     let forged = panel.client.get(&panel.url).header("cookie", "menagerie_session=AAAAAAAAAAAAAAAAAAAAAA").send().await.unwrap();
     assert_eq!(forged.status(), 303);

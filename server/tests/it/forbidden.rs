@@ -35,7 +35,7 @@ async fn page(panel: &TestPanel, path: &str, language: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
+async fn read_only_server_reports_missing_permissions() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.may("menagerie-read").await;
@@ -81,7 +81,7 @@ async fn a_panel_that_may_only_read_names_what_it_lacks_and_begins_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_kind_that_may_not_be_read_is_named_on_the_pages_and_the_rest_works() {
+async fn forbidden_kinds_are_reported_on_pages() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let reader = Identity::new(&ensemble.client, &ensemble.namespace).await.may_read_a_part().await;
@@ -106,7 +106,7 @@ async fn a_kind_that_may_not_be_read_is_named_on_the_pages_and_the_rest_works() 
 }
 
 #[tokio::test]
-async fn roles_that_are_bound_in_one_namespace_count_in_that_one() {
+async fn role_binding_applies_only_in_its_namespace() {
     let site = Site::new(Route::Auto).await;
     let here = Identity::new(&site.client, &site.namespace).await.may("menagerie-read").await;
     let here = here.may_here("menagerie-act").await.may_here("menagerie-secrets").await;
@@ -127,7 +127,7 @@ async fn roles_that_are_bound_in_one_namespace_count_in_that_one() {
 
 /// Covers Kubernetes 1.33 and older, where a watch's initial list is not streamed.
 #[tokio::test]
-async fn an_api_server_that_cannot_stream_lists_is_read_all_the_same() {
+async fn watches_work_without_streaming_lists() {
     let site = Site::new(Route::Auto).await;
     site.write(include_str!("../fixtures/opted_in.yaml")).await;
     let older = OlderApiServer::start().await;

@@ -33,7 +33,7 @@ async fn page(panel: &TestPanel, path: &str, wish: &str, cookie: &str) -> String
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
+async fn every_page_is_fully_translated_to_chinese() {
     let shared = Members::shared().await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
@@ -57,7 +57,7 @@ async fn every_page_is_wholly_in_chinese_for_whoever_wishes_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_choice_is_remembered_and_leads_back() {
+async fn language_choice_persists_and_redirects_back() {
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![empty_namespace()])).await;
     panel.sign_in().await;

@@ -8,7 +8,7 @@ use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKi
 use crate::support::roles::given;
 
 #[test]
-fn the_role_for_acting_gives_what_the_actions_need_and_no_more() {
+fn act_role_grants_exactly_what_actions_need() {
     let of = |action| DriverKind::ALL.into_iter().flat_map(move |driver| needs(action, driver));
     let told = |by| DriverKind::ALL.into_iter().flat_map(move |driver| needs_of_trigger(by, driver));
     let restarts = RestartBy::ALL.into_iter().flat_map(told);
@@ -18,7 +18,7 @@ fn the_role_for_acting_gives_what_the_actions_need_and_no_more() {
 }
 
 #[test]
-fn the_role_for_reading_writes_nothing_and_reads_no_secret() {
+fn read_role_grants_no_writes_or_secrets() {
     let read = given("read.yaml");
     assert!(read.iter().all(|permission| ["get", "list", "watch"].contains(&&*permission.verb)), "{read:?}");
     assert!(!read.iter().any(|permission| permission.resource == "secrets"), "{read:?}");

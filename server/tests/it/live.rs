@@ -25,7 +25,7 @@ fn pod_that(status: &EnsembleStatus, state: MemberState) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_killed_pod_shows_and_heals_by_itself() {
+async fn status_tracks_pod_loss_and_recovery() {
     let members = Members::start("kill", 3, "3.9.4").await;
     let (name, reader) = (name_of(&members), Reader::start(Route::Auto).await);
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
@@ -64,7 +64,7 @@ async fn a_killed_pod_shows_and_heals_by_itself() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_twenty_thousand_children_a_page_has_two_hundred() {
+async fn znode_children_are_paginated() {
     let members = Members::start("znodes", 1, "3.8.6").await;
     let connector = Client::connector().with_session_timeout(Duration::from_secs(60));
     let client = connector.connect(&members.addresses[0].to_string()).await.unwrap();

@@ -55,7 +55,7 @@ fn interrupted(mut child: Child) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_laptop_gets_a_panel_with_a_postgres_of_its_own_and_finds_everything_again() {
+async fn local_mode_runs_postgres_and_persists_data() {
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
     let (first, door) = started(home.path());
     let person = Client::builder().cookie_store(true).build().unwrap();

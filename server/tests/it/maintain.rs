@@ -18,7 +18,7 @@ fn run(url: &str, arguments: &[&str]) -> (i32, String) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_script_begins_with_an_empty_database_and_ends_with_a_token_that_works() {
+async fn migrate_and_token_create_bootstrap_empty_database() {
     let database = TestDatabase::without_schema().await;
     let url = database.url();
     let (code, said) = run(&url, &["migrate"]);
@@ -43,7 +43,7 @@ async fn a_script_begins_with_an_empty_database_and_ends_with_a_token_that_works
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_check_says_what_works_and_what_to_do_about_the_rest() {
+async fn check_reports_database_and_cluster_status() {
     let database = TestDatabase::without_schema().await;
     let kubeconfig = kube::panel_kubeconfig().display().to_string();
     let check = |url: &str, second: &str| {

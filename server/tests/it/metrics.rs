@@ -22,7 +22,7 @@ async fn metrics_of(panel: &TestPanel) -> SocketAddr {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn metrics_have_an_address_of_their_own_and_the_panel_answers_none() {
+async fn metrics_are_served_only_on_metrics_listener() {
     let members = Members::shared().await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;

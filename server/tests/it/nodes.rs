@@ -10,7 +10,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_selector_that_no_node_has_is_refused_by_page_rest_and_dry_run_with_the_fields_reason() {
+async fn unschedulable_ensemble_is_rejected_with_reason() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

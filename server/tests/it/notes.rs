@@ -12,7 +12,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are_recorded() {
+async fn accepted_finding_is_hidden_until_reopened() {
     let members = Members::start("accepted", 1, "3.9.4").await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![members.cluster()])).await;
@@ -54,7 +54,7 @@ async fn an_accepted_finding_is_listed_no_more_until_it_is_reopened_and_both_are
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_audit_leaves_as_a_file_and_is_verified_by_whoever_reads_all_of_it() {
+async fn global_auditor_exports_and_verifies_audit_log() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let auditor = program(&panel, "auditor", "*").await;
     let text = async |path: &str| auditor.ask("GET", path).send().await.unwrap().text().await.unwrap();
@@ -76,7 +76,7 @@ async fn the_audit_leaves_as_a_file_and_is_verified_by_whoever_reads_all_of_it()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_saved_view_is_its_owners_until_it_is_shared() {
+async fn saved_view_is_private_until_shared() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let (mei, jonas) = (somebody(&panel, "mei", "viewer", "*").await, somebody(&panel, "jonas", "viewer", "*").await);
     let save = async |name: &str, shared: &str| {
@@ -94,7 +94,7 @@ async fn a_saved_view_is_its_owners_until_it_is_shared() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_refusal_is_explained_by_roles_and_names_who_can_change_them() {
+async fn denial_page_explains_roles_and_who_assigns_them() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let mei = somebody(&panel, "mei", "viewer", "test/orders").await;
     let page = mei.read("/access/why?verb=scale&on=test/orders/zk").await.replace("&#x27;", "'");

@@ -37,7 +37,7 @@ async fn post(kind: ReceiverKind, answer: &'static str) -> (Option<DeliveryFault
 }
 
 #[tokio::test]
-async fn error_code_in_a_successful_answer_is_a_failure() {
+async fn error_code_in_200_response_fails_delivery() {
     let (ding, fei) = (r#"{"errcode":310000,"errmsg":"sign not match"}"#, r#"{"code":19021,"msg":"sign match fail"}"#);
     for (kind, answer, code) in [
         (ReceiverKind::Dingtalk, ding, Some(310_000)),
@@ -55,7 +55,7 @@ async fn error_code_in_a_successful_answer_is_a_failure() {
 
 /// The signatures were computed with Python's `hmac`.
 #[tokio::test]
-async fn chat_messages_have_their_services_form_and_signature() {
+async fn chat_messages_match_service_format_and_signature() {
     let (_, query, body) = post(ReceiverKind::Dingtalk, "").await;
     assert_eq!(query, "key=1&timestamp=1700000000000&sign=ukR4%2BWoOOBTGaOauYqugxVrMSFyr92q4hPxJxuOkiio%3D");
     assert!(body["msgtype"] == "text" && body["text"]["content"].is_string(), "{body}");

@@ -7,7 +7,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_administers_a_part_of_a_cluster_changes_no_package() {
+async fn namespace_admin_cannot_publish_packages() {
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
     panel.sign_in().await;

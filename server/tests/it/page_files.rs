@@ -8,7 +8,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pages_are_styled_by_the_program_alone_and_kept_by_browsers() {
+async fn embedded_assets_are_served_with_cache_headers() {
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), Vec::new())).await;
     let style = panel.get("/pkg/menagerie.css").await;
@@ -33,7 +33,7 @@ async fn pages_are_styled_by_the_program_alone_and_kept_by_browsers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_folder_takes_the_place_of_what_the_program_has() {
+async fn site_root_overrides_embedded_assets() {
     let (database, folder) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
     std::fs::create_dir(folder.path().join("pkg")).unwrap();
     for name in ["menagerie.js", "menagerie.wasm", "menagerie.css"] {

@@ -21,7 +21,7 @@ fn name() -> EnsembleName {
 }
 
 #[test]
-fn every_address_leads_to_a_page_of_the_router() {
+fn every_link_matches_a_page_route() {
     let id = OperationId("01".into());
     let pages: Vec<_> = server::http::ui::addresses().iter().map(|route| route.path()).collect();
     let addresses = [

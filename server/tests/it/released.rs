@@ -60,7 +60,7 @@ async fn rows(database: &TestDatabase) -> Vec<(&'static str, i64)> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_database_of_the_first_release_opens_with_everybody_and_everything_in_it() {
+async fn first_release_database_migrates_without_loss() {
     let database = TestDatabase::without_schema().await;
     restore_dump(&database, "database-0019.sql.gz");
     let before = rows(&database).await;

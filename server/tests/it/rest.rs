@@ -16,7 +16,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_program_reads_what_the_pages_show() {
+async fn api_returns_ensemble_members_and_znodes() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
@@ -34,7 +34,7 @@ async fn a_program_reads_what_the_pages_show() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_objects_of_an_ensemble_are_read_whole_and_no_others() {
+async fn manifest_returns_only_objects_of_ensemble() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let ci = program(&panel, "viewer", "*").await;
@@ -55,7 +55,7 @@ async fn the_objects_of_an_ensemble_are_read_whole_and_no_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_list_read_in_pieces_is_the_whole_list_and_a_foreign_cursor_is_refused() {
+async fn pagination_covers_list_and_rejects_bad_cursor() {
     let (panel, _database) = signed_in().await;
     let admin = program(&panel, "admin", "*").await;
     for number in 0..5 {
@@ -89,7 +89,7 @@ async fn a_list_read_in_pieces_is_the_whole_list_and_a_foreign_cursor_is_refused
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_restart_is_planned_confirmed_and_followed_to_its_end() {
+async fn restart_is_planned_confirmed_and_streamed() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -134,7 +134,7 @@ async fn a_restart_is_planned_confirmed_and_followed_to_its_end() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_means_nothing_is_named() {
+async fn invalid_request_error_names_field() {
     let (panel, _database) = signed_in().await;
     let admin = program(&panel, "admin", "*").await;
     for (path, field) in [

@@ -22,7 +22,7 @@ async fn send(who: &Program, method: &str, path: &str) -> (u16, Value) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
+async fn users_are_managed_over_rest() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let (status, added) = admin.post("/people", &json!({ "name": "mei", "kind": "person", "role": "viewer", "scope": "test" })).await;
@@ -65,7 +65,7 @@ async fn people_are_added_bound_disabled_and_their_sessions_ended_over_rest() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_token_shows_its_last_use_and_a_program_has_tokens_of_its_own() {
+async fn service_account_token_records_last_use() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let (_, added) = admin.post("/people", &json!({ "name": "ci", "kind": "service", "role": "viewer", "scope": "*" })).await;
@@ -87,7 +87,7 @@ async fn a_token_shows_its_last_use_and_a_program_has_tokens_of_its_own() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
+async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     for secret in ["", "mng_", "mng_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "x y"] {
@@ -122,7 +122,7 @@ async fn tokens_that_are_forged_revoked_or_too_narrow_open_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_token_that_has_ended_is_refused_and_its_stream_ends_with_it() {
+async fn expired_token_is_rejected_and_its_stream_closes() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
     let (account, secret) = (services.list_people(&admin, &Default::default()).await.unwrap().rows.remove(0).id, "mng_for-three-seconds");
@@ -148,7 +148,7 @@ async fn a_token_that_has_ended_is_refused_and_its_stream_ends_with_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_token_asks_for_no_more_than_its_owner_has() {
+async fn token_cannot_exceed_account_permissions() {
     let (panel, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let scope = address.trim_start_matches("/ensembles/").trim_end_matches("/zk").to_owned();

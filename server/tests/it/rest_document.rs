@@ -45,7 +45,7 @@ pub fn operations() -> Vec<Operation> {
 }
 
 #[test]
-fn the_document_is_the_committed_one() {
+fn document_matches_snapshot() {
     insta::assert_json_snapshot!("openapi", document());
 }
 
@@ -58,7 +58,7 @@ fn referred<'a>(document: &'a Value, answer: &'a Value) -> &'a Value {
 }
 
 #[test]
-fn every_operation_says_what_it_is_for_and_what_it_may_answer() {
+fn every_operation_has_summary_and_error_responses() {
     let document = serde_json::to_value(document()).unwrap();
     assert!(document["openapi"].as_str().unwrap().starts_with("3.1"));
     for (path, item) in document["paths"].as_object().unwrap() {
@@ -76,7 +76,7 @@ fn every_operation_says_what_it_is_for_and_what_it_may_answer() {
 }
 
 #[test]
-fn lists_that_come_in_pieces_say_how_to_go_on() {
+fn paginated_lists_have_cursor_parameter() {
     let document = serde_json::to_value(document()).unwrap();
     for list in ["/ensembles", "/operations", "/audit", "/people", "/ensembles/{cluster}/{namespace}/{name}/znode/children"] {
         let parameters = document["paths"][format!("/api/v1{list}")]["get"]["parameters"].as_array().unwrap();
@@ -85,7 +85,7 @@ fn lists_that_come_in_pieces_say_how_to_go_on() {
 }
 
 #[test]
-fn every_kind_of_problem_that_a_program_can_meet_is_shown_by_an_example() {
+fn every_api_problem_kind_has_example() {
     let document = serde_json::to_value(document()).unwrap();
     let mut shown: Vec<&str> = Vec::new();
     for answer in document["components"]["responses"].as_object().unwrap().values() {
@@ -102,7 +102,7 @@ fn every_kind_of_problem_that_a_program_can_meet_is_shown_by_an_example() {
 }
 
 #[test]
-fn every_schema_has_an_example_that_fits_it() {
+fn every_schema_has_valid_example() {
     let document = serde_json::to_value(document()).unwrap();
     let schemas = document["components"]["schemas"].as_object().unwrap();
     assert!(schemas.len() > 25);
@@ -155,7 +155,7 @@ fn fits(document: &Value, schema: &Value, value: &Value, place: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn strangers_get_401_and_nobody_gets_what_is_not_promised() {
+async fn operations_require_auth_and_return_documented_statuses() {
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
     panel.sign_in().await;
@@ -180,7 +180,7 @@ async fn strangers_get_401_and_nobody_gets_what_is_not_promised() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_document_and_its_reader_need_no_internet() {
+async fn api_docs_need_no_internet() {
     let database = TestDatabase::without_schema().await;
     let panel = TestPanel::start(config(&database.url(), vec![empty_namespace()])).await;
     let document: Value = panel.get("/api/v1/openapi.json").await.json().await.unwrap();

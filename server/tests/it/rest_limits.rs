@@ -30,7 +30,7 @@ async fn service(panel: &TestPanel) -> Program {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_is_too_fast_is_told_how_long_to_wait() {
+async fn rate_limited_response_has_retry_after() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 3, ..LimitsConfig::default() };
     let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
@@ -48,7 +48,7 @@ async fn who_is_too_fast_is_told_how_long_to_wait() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn strangers_are_counted_by_address_whatever_they_ask_for() {
+async fn anonymous_requests_are_limited_by_ip_address() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 5, ..LimitsConfig::default() };
     let panel = TestPanel::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
@@ -93,7 +93,7 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn tens_of_thousands_of_requests_from_one_address_are_answered_and_leave_no_memory_behind() {
+async fn request_flood_leaks_no_memory() {
     let database = TestDatabase::new().await;
     let panel = PanelProcess::start(&database.url(), &empty_namespace());
     let address = panel.address().await;
@@ -115,7 +115,7 @@ async fn tens_of_thousands_of_requests_from_one_address_are_answered_and_leave_n
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_panel_that_is_told_to_stop_waits_for_nobody_who_never_reads() {
+async fn shutdown_does_not_wait_for_stalled_client() {
     let database = TestDatabase::new().await;
     let mut panel = PanelProcess::start(&database.url(), &empty_namespace());
     let address = panel.address().await;

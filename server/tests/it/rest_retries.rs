@@ -10,7 +10,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_key_belongs_to_one_request() {
+async fn idempotency_key_is_bound_to_one_request() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let add = |name: &str, key: &str| {
@@ -32,7 +32,7 @@ async fn a_key_belongs_to_one_request() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_conflict_is_no_answer_to_keep() {
+async fn conflict_response_is_not_replayed() {
     let shared = Members::shared().await;
     let (panel, _database) = signed_in_to(shared.cluster()).await;
     let ci = program(&panel, "operator", &format!("test/{}", shared.namespace)).await;
@@ -46,7 +46,7 @@ async fn a_conflict_is_no_answer_to_keep() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_secret_is_told_once_also_to_whoever_asks_again() {
+async fn replayed_response_omits_secret() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let add = || admin.ask("POST", "/people").header("idempotency-key", "k-1").json(&json!({ "name": "mei", "kind": "person" })).send();
@@ -57,7 +57,7 @@ async fn a_secret_is_told_once_also_to_whoever_asks_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_hangs_up_and_asks_again_gets_the_answer_of_the_first_time() {
+async fn retry_after_disconnect_gets_original_response() {
     let (panel, _database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     for number in 0..10 {

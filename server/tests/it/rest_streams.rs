@@ -34,7 +34,7 @@ fn namespaces(told: &[Told]) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_stream_tells_whole_rows_first_and_after_a_break_only_what_changed() {
+async fn stream_sends_snapshot_then_resumes_with_changes() {
     let (panel, _database) = signed_in().await;
     let address = known(&panel).await;
     let namespace = address.split('/').nth(3).unwrap();
@@ -60,7 +60,7 @@ async fn a_stream_tells_whole_rows_first_and_after_a_break_only_what_changed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_comes_and_goes_during_a_break_is_told_after_it() {
+async fn stream_follows_permission_changes() {
     let (panel, _database) = signed_in().await;
     let address = known(&panel).await;
     let scope = address.trim_start_matches("/ensembles/").trim_end_matches("/zk").to_owned();
@@ -88,7 +88,7 @@ async fn what_comes_and_goes_during_a_break_is_told_after_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_operation_is_taken_up_where_it_was_and_ends_for_good() {
+async fn operation_stream_resumes_and_ends_with_204() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     let (services, name) = (&panel.panel.services, ensemble.name());
@@ -130,7 +130,7 @@ async fn limited(limits: LimitsConfig) -> (TestPanel, TestDatabase) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_account_holds_so_many_streams_and_no_more() {
+async fn streams_are_limited_per_account() {
     let (panel, _database) = limited(LimitsConfig { streams: 3, ..LimitsConfig::default() }).await;
     let ci = program(&panel, "viewer", "*").await;
     let open = async || ci.ask("GET", "/events/ensembles").send().await.unwrap();
@@ -147,7 +147,7 @@ async fn one_account_holds_so_many_streams_and_no_more() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_stream_that_is_never_read_is_cut_and_its_place_is_free_again() {
+async fn stalled_stream_is_closed_and_frees_slot() {
     let (panel, _database) = limited(LimitsConfig { stalled_s: 2, ..LimitsConfig::default() }).await;
     let page = format!("/events{}", known(&panel).await);
     let read = panel.get(&page).await;

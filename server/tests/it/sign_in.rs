@@ -25,7 +25,7 @@ async fn audit(db: &TestDatabase) -> Vec<(AuditAction, AuditResult, String, Stri
 }
 
 #[tokio::test]
-async fn the_right_password_signs_in_and_leads_on() {
+async fn correct_password_signs_in_and_redirects() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let response = door.sign_in(" Admin", PASSWORD, HERE, "").await;
@@ -38,7 +38,7 @@ async fn the_right_password_signs_in_and_leads_on() {
 }
 
 #[tokio::test]
-async fn a_wrong_password_leads_back_with_the_tries_left_and_without_the_password() {
+async fn wrong_password_redirects_with_attempts_left() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     for (name, tries) in [("admin", 4), ("admin", 3), ("nobody\0", 4)] {
@@ -51,7 +51,7 @@ async fn a_wrong_password_leads_back_with_the_tries_left_and_without_the_passwor
 }
 
 #[tokio::test]
-async fn refused_sign_ins_slow_down_for_the_name_from_everywhere_and_on_every_replica() {
+async fn sign_in_is_throttled_per_name_across_replicas() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     for i in 0..5 {
@@ -70,7 +70,7 @@ async fn refused_sign_ins_slow_down_for_the_name_from_everywhere_and_on_every_re
 }
 
 #[tokio::test]
-async fn guessing_many_names_from_one_origin_slows_down_too() {
+async fn sign_in_is_throttled_per_ip_address() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     for i in 0..20 {
@@ -81,7 +81,7 @@ async fn guessing_many_names_from_one_origin_slows_down_too() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_thousand_guesses_at_once_are_no_more_than_five() {
+async fn concurrent_guesses_are_limited_to_five() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let guesses = (0..40).map(|_| door.sign_in("admin", "wrong", HERE, ""));
@@ -91,7 +91,7 @@ async fn a_thousand_guesses_at_once_are_no_more_than_five() {
 }
 
 #[tokio::test]
-async fn an_unknown_name_takes_as_long_as_a_wrong_password() {
+async fn unknown_name_takes_as_long_as_wrong_password() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let time = async |name: &str| {
@@ -115,7 +115,7 @@ async fn an_unknown_name_takes_as_long_as_a_wrong_password() {
 }
 
 #[tokio::test]
-async fn forged_and_malformed_cookies_are_nobody() {
+async fn forged_and_malformed_cookies_are_anonymous() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     for value in ["", "x", "AAAAAAAAAAAAAAAAAAAAAA", "%00%ff", &"A".repeat(4000)] {
@@ -124,7 +124,7 @@ async fn forged_and_malformed_cookies_are_nobody() {
 }
 
 #[tokio::test]
-async fn an_id_that_was_planted_is_not_taken_over() {
+async fn sign_in_prevents_session_fixation() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let planted = format!("menagerie_session={}", URL_SAFE_NO_PAD.encode([7u8; 16]));
@@ -138,7 +138,7 @@ async fn an_id_that_was_planted_is_not_taken_over() {
 }
 
 #[tokio::test]
-async fn the_database_holds_no_id_that_a_cookie_could_carry() {
+async fn database_stores_no_plaintext_session_id() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let cookie = door.cookie().await;
@@ -149,7 +149,7 @@ async fn the_database_holds_no_id_that_a_cookie_could_carry() {
 }
 
 #[tokio::test]
-async fn signing_out_ends_the_session_on_the_server() {
+async fn sign_out_ends_session_on_server() {
     let db = TestDatabase::new().await;
     let door = Door::open(&db.url()).await;
     let cookie = door.cookie().await;
@@ -163,7 +163,7 @@ async fn signing_out_ends_the_session_on_the_server() {
 }
 
 #[tokio::test]
-async fn sessions_end_without_use_and_with_their_account() {
+async fn session_ends_when_idle_or_account_is_disabled() {
     let db = TestDatabase::new().await;
     let cookie = Door::open(&db.url()).await.cookie().await;
     let who = async |statement: &str| {
@@ -179,7 +179,7 @@ async fn sessions_end_without_use_and_with_their_account() {
 }
 
 #[tokio::test]
-async fn no_use_prolongs_a_session_beyond_its_longest_life() {
+async fn activity_cannot_extend_session_past_max_lifetime() {
     let db = TestDatabase::new().await;
     let cookie = Door::open(&db.url()).await.cookie().await;
     let shorten = "update web_session set ends_at = date_trunc('second', now()) + interval '10 min', expires_at = now() + interval '1 min'";
@@ -190,7 +190,7 @@ async fn no_use_prolongs_a_session_beyond_its_longest_life() {
 }
 
 #[tokio::test]
-async fn without_postgres_people_who_are_signed_in_go_on_reading_and_nobody_new_comes_in() {
+async fn postgres_outage_keeps_sessions_but_blocks_sign_in() {
     let db = TestDatabase::new().await;
     let mut wire = Wire::to(&db.url());
     let door = Door::open(&wire.url()).await;
@@ -210,7 +210,7 @@ async fn without_postgres_people_who_are_signed_in_go_on_reading_and_nobody_new_
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn the_first_administrator_is_made_once_and_only_where_there_is_no_account() {
+async fn first_admin_is_created_only_in_empty_database() {
     let db = TestDatabase::new().await;
     let doors = futures::future::join_all((0..4).map(|_| async { Door::open(&db.url()).await })).await;
     let accounts: i64 = sqlx::query_scalar("select count(*) from account").fetch_one(&db.pool).await.unwrap();
@@ -221,7 +221,7 @@ async fn the_first_administrator_is_made_once_and_only_where_there_is_no_account
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn where_nobody_is_configured_a_link_makes_the_first_administrator_once() {
+async fn setup_link_creates_first_admin_once() {
     let db = TestDatabase::new().await;
     let mut config = config(&db.url(), Vec::new());
     config.first_admin = None;

@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_link_shows_one_ensembles_availability_to_anybody_until_it_ends_and_is_kept_nowhere() {
+async fn status_link_is_public_until_revoked_or_expired() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let (links, operator) = (known(&panel).await + "/status-links", program(&panel, "operator", "*").await);
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
@@ -48,7 +48,7 @@ async fn a_link_shows_one_ensembles_availability_to_anybody_until_it_ends_and_is
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_if_counts_real_pods_and_names_nothing_that_may_not_be_seen() {
+async fn what_if_uses_real_pods_and_respects_scope() {
     let (panel, _database) = signed_in().await;
     let (ensemble, namespace) = (known(&panel).await, &Members::shared().await.namespace);
     let (own, stranger) = (program(&panel, "viewer", &format!("test/{namespace}")).await, program(&panel, "viewer", "test/shop").await);

@@ -47,7 +47,7 @@ async fn matching(store: &Store, query: AuditQuery) -> Vec<i64> {
 }
 
 #[tokio::test]
-async fn an_action_and_its_outcome_are_two_rows_and_one_event() {
+async fn intent_and_outcome_are_listed_as_one_event() {
     let db = ledger().await;
     let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(9)).await.unwrap();
     let told: Vec<_> = page.events.iter().map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref())).collect();
@@ -65,7 +65,7 @@ async fn an_action_and_its_outcome_are_two_rows_and_one_event() {
 }
 
 #[tokio::test]
-async fn an_outcome_is_recorded_once_however_often_it_is_told() {
+async fn repeated_outcome_is_recorded_once() {
     let db = ledger().await;
     for _ in 0..2 {
         db.store.complete_audit(5, &AuditOutcome::failed(at(4), "conflict")).await.unwrap();
@@ -75,7 +75,7 @@ async fn an_outcome_is_recorded_once_however_often_it_is_told() {
 }
 
 #[tokio::test]
-async fn each_filter_finds_its_own() {
+async fn filters_select_matching_events() {
     let db = ledger().await;
     let q = AuditQuery::default;
     assert_eq!(matching(&db.store, AuditQuery { actor: "KOVA".into(), ..q() }).await, [5]);
@@ -89,7 +89,7 @@ async fn each_filter_finds_its_own() {
 }
 
 #[tokio::test]
-async fn pages_go_on_where_the_last_one_ended() {
+async fn pagination_continues_after_previous_page() {
     let db = TestDatabase::new().await;
     for i in 0..60 {
         db.store.begin_audit(&sign_in("mei", i)).await.unwrap();
@@ -102,7 +102,7 @@ async fn pages_go_on_where_the_last_one_ended() {
 }
 
 #[tokio::test]
-async fn rows_cannot_be_changed_deleted_or_truncated_even_by_the_superuser() {
+async fn superuser_cannot_update_delete_or_truncate_rows() {
     let db = ledger().await;
     for statement in [
         "update audit_event set actor = 'nobody'",
@@ -121,7 +121,7 @@ async fn rows_cannot_be_changed_deleted_or_truncated_even_by_the_superuser() {
 }
 
 #[tokio::test]
-async fn the_owner_writes_the_ledger_and_has_no_privilege_to_change_rows() {
+async fn table_owner_has_no_privilege_to_change_rows() {
     let db = ledger().await;
     let mut owner = PgConnection::connect(&db.url()).await.unwrap();
     for change in ["update audit_event set actor = ''", "delete from audit_event", "truncate audit_event cascade"] {
@@ -132,7 +132,7 @@ async fn the_owner_writes_the_ledger_and_has_no_privilege_to_change_rows() {
 }
 
 #[tokio::test]
-async fn an_outcome_names_an_intent_and_a_restore_without_a_search_path_is_let_in() {
+async fn triggers_work_in_restore_without_search_path() {
     let db = ledger().await;
     let outcome_of = |intent: i64| {
         let columns = "number, kind, at, intent, result, previous_hash, hash";
@@ -162,7 +162,7 @@ async fn tamper(db: &TestDatabase, statement: &str) {
 }
 
 #[tokio::test]
-async fn a_whole_chain_is_verified_with_its_length_and_last_hash() {
+async fn audit_verify_reports_length_and_last_hash() {
     let db = ledger().await;
     let ChainState::Verified { rows, last_hash } = db.store.verify_chain().await.unwrap() else { panic!("broken") };
     let stored: Vec<u8> = sqlx::query_scalar("select hash from audit_event where number = 5").fetch_one(&db.pool).await.unwrap();
@@ -170,7 +170,7 @@ async fn a_whole_chain_is_verified_with_its_length_and_last_hash() {
 }
 
 #[tokio::test]
-async fn whoever_alters_a_row_is_found() {
+async fn audit_verify_detects_modified_row() {
     for (statement, number) in [
         ("update audit_event set actor = 'nobody' where number = 1", 1),
         ("update audit_event set result = 'done', refusal = null where number = 4", 4),
@@ -185,7 +185,7 @@ async fn whoever_alters_a_row_is_found() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn replicas_that_write_at_once_make_one_chain_without_holes() {
+async fn concurrent_replicas_write_one_gapless_chain() {
     let db = TestDatabase::new().await;
     let writers = (0..8).map(|writer| {
         let store = Store::connect_lazy(&db.url().into()).unwrap();
@@ -200,7 +200,7 @@ async fn replicas_that_write_at_once_make_one_chain_without_holes() {
 }
 
 #[tokio::test]
-async fn what_people_type_is_stored_whatever_it_is() {
+async fn arbitrary_user_input_is_stored() {
     let db = TestDatabase::new().await;
     let typed = AuditIntent { actor: "a\0b\u{202e}'; drop table audit_event; --".repeat(500), ..sign_in("", 0) };
     db.store.record_refused(&typed.because("\0"), "sign_in_refused").await.unwrap();
@@ -208,7 +208,7 @@ async fn what_people_type_is_stored_whatever_it_is() {
 }
 
 #[tokio::test]
-async fn the_command_line_tells_verified_broken_and_not_checked_apart() {
+async fn audit_verify_has_exit_code_for_each_outcome() {
     let db = ledger().await;
     let verified = verify_audit(&db.store).await;
     assert_eq!((verified.code, verified.text.starts_with("verified: 5 rows")), (0, true), "{}", verified.text);
@@ -221,7 +221,7 @@ async fn the_command_line_tells_verified_broken_and_not_checked_apart() {
 
 /// Clients can disconnect at any moment, which drops their request's future at an arbitrary await point.
 #[tokio::test]
-async fn what_nobody_waits_for_any_more_leaves_no_transaction_open() {
+async fn cancelled_write_leaves_no_open_transaction() {
     let db = TestDatabase::new().await;
     let open = "select count(*) from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'";
     let count = async || sqlx::query_scalar::<_, i64>(open).fetch_one(&db.pool).await.unwrap();

@@ -100,7 +100,7 @@ async fn find(store: &Store, id: &OperationId) -> Operation {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn of_many_operations_asked_at_once_for_one_ensemble_one_begins() {
+async fn only_one_concurrent_operation_starts_per_ensemble() {
     let db = TestDatabase::new().await;
     let asked = (0..12).map(|_| {
         let store = db.store.clone();
@@ -122,7 +122,7 @@ async fn of_many_operations_asked_at_once_for_one_ensemble_one_begins() {
 }
 
 #[tokio::test]
-async fn an_operation_reads_back_as_it_was_confirmed() {
+async fn operation_round_trips_through_store() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::Scale { to: 5 }).await.unwrap();
     let operation = find(&db.store, &id).await;
@@ -136,7 +136,7 @@ async fn an_operation_reads_back_as_it_was_confirmed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn two_engines_never_hold_one_operation() {
+async fn operation_is_leased_to_only_one_engine() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let engines = (0..8).map(|i| {
@@ -149,7 +149,7 @@ async fn two_engines_never_hold_one_operation() {
 }
 
 #[tokio::test]
-async fn a_killed_engines_work_is_taken_up_when_its_lease_runs_out() {
+async fn expired_lease_is_taken_over_by_another_engine() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let operation = db.store.lease_next("killed", at(1), LEASE, &here()).await.unwrap().unwrap();
@@ -167,7 +167,7 @@ async fn a_killed_engines_work_is_taken_up_when_its_lease_runs_out() {
 }
 
 #[tokio::test]
-async fn an_operation_is_left_to_a_replica_that_knows_its_cluster() {
+async fn operation_is_leased_only_for_configured_cluster() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     assert!(db.store.lease_next("configured anew", at(1), LEASE, &["beta".to_owned()]).await.unwrap().is_none());
@@ -210,7 +210,7 @@ async fn unknown_control_request_pauses_the_operation() {
 }
 
 #[tokio::test]
-async fn a_renewed_lease_holds_and_one_given_back_is_free_at_once() {
+async fn lease_is_extended_by_renewal_and_freed_by_release() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     db.store.lease_next("a", at(1), LEASE, &here()).await.unwrap().unwrap();
@@ -223,7 +223,7 @@ async fn a_renewed_lease_holds_and_one_given_back_is_free_at_once() {
 }
 
 #[tokio::test]
-async fn an_operation_and_its_audit_end_together() {
+async fn finishing_operation_records_audit_outcome() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let operation = db.store.lease_next("a", at(1), LEASE, &here()).await.unwrap().unwrap();
@@ -238,7 +238,7 @@ async fn an_operation_and_its_audit_end_together() {
 }
 
 #[tokio::test]
-async fn pause_continue_and_abort_reach_the_engine_between_two_steps() {
+async fn control_requests_reach_engine_between_steps() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let wish = async |wish, seconds| {
@@ -267,7 +267,7 @@ async fn pause_continue_and_abort_reach_the_engine_between_two_steps() {
 }
 
 #[tokio::test]
-async fn an_unknown_or_malformed_id_is_no_operation() {
+async fn unknown_or_malformed_id_finds_no_operation() {
     let db = TestDatabase::new().await;
     for id in ["", "x", "0199a6a6-0000-7000-8000-000000000000", "' or 1=1 --"] {
         assert!(db.store.find_operation(&OperationId(id.into())).await.unwrap().is_none(), "{id}");
@@ -275,7 +275,7 @@ async fn an_unknown_or_malformed_id_is_no_operation() {
 }
 
 #[tokio::test]
-async fn the_list_pages_and_filters() {
+async fn operation_list_paginates_and_filters() {
     let db = TestDatabase::new().await;
     for i in 0..53 {
         begin(&db.store, &EnsembleName::new("alpha", "many", format!("zk-{i}")), Intent::RESTART).await.unwrap();

@@ -9,7 +9,7 @@ use sqlx::Executor;
 use crate::support::postgres::TestDatabase;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn migrations_may_run_again_and_by_several_replicas_at_once() {
+async fn migrations_can_run_repeatedly_and_concurrently() {
     let db = TestDatabase::without_schema().await;
     let replicas = (0..4).map(|_| {
         let store = Store::connect_lazy(&db.url().into()).unwrap();
@@ -22,7 +22,7 @@ async fn migrations_may_run_again_and_by_several_replicas_at_once() {
 }
 
 #[tokio::test]
-async fn a_panel_that_starts_anew_beside_a_later_version_leaves_its_schema_alone() {
+async fn migrate_accepts_schema_of_newer_version() {
     let db = TestDatabase::new().await;
     let later =
         "insert into _sqlx_migrations (version, description, success, checksum, execution_time) values (9000, 'later', true, '', 1)";
@@ -31,7 +31,7 @@ async fn a_panel_that_starts_anew_beside_a_later_version_leaves_its_schema_alone
 }
 
 #[tokio::test]
-async fn without_postgres_the_store_stands_and_says_so_soon() {
+async fn store_fails_fast_without_postgres() {
     let folder = tempfile::tempdir().unwrap();
     let url = format!("postgres:///menagerie?host={}", folder.path().display());
     let store = Store::connect_lazy(&SecretString::from(url)).unwrap();
@@ -42,7 +42,7 @@ async fn without_postgres_the_store_stands_and_says_so_soon() {
 }
 
 #[tokio::test]
-async fn states_that_make_no_sense_are_refused_by_the_schema() {
+async fn schema_rejects_invalid_states() {
     let db = TestDatabase::new().await;
     let operation = |columns: &str, values: &str| {
         format!(
@@ -73,7 +73,7 @@ async fn states_that_make_no_sense_are_refused_by_the_schema() {
 /// Replicas are upgraded one by one, and a release may be rolled back. An older replica must see all the grants that it understands and no
 /// others, or it would treat a grant for one path as a grant for the whole tree.
 #[tokio::test]
-async fn a_panel_of_before_goes_on_with_its_tokens_and_never_takes_a_path_for_the_whole() {
+async fn older_release_sees_only_grants_it_understands() {
     let db = TestDatabase::new().await;
     let account =
         "insert into account (id, name, kind, created_at) values ('00000000-0000-7000-8000-000000000001', 'ci', 'service', now())";

@@ -28,7 +28,7 @@ use crate::support::{
 
 /// Checks the setup that `migrations/README.md` describes for a role without ownership.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_panel_that_owns_nothing_in_its_database_lets_people_in_and_records_it() {
+async fn sign_in_is_audited_without_database_ownership() {
     let database = TestDatabase::without_schema().await;
     let role = "do $$ begin create role menagerie_app login; exception when duplicate_object then null; end $$";
     database.pool.execute(role).await.unwrap();
@@ -45,7 +45,7 @@ async fn a_panel_that_owns_nothing_in_its_database_lets_people_in_and_records_it
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn postgres_is_reached_by_tls_as_its_url_says() {
+async fn postgres_connection_honours_tls_options_in_url() {
     let database = TestDatabase::new().await;
     let options = PgConnectOptions::from_str(&database.url()).unwrap();
     let tls = options.get_socket().unwrap().join("tls");
@@ -66,7 +66,7 @@ async fn postgres_is_reached_by_tls_as_its_url_says() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn administrators_read_on_every_page_why_postgres_cannot_be_used() {
+async fn administrators_see_why_postgres_is_unavailable() {
     let database = TestDatabase::new().await;
     let mut wire = Wire::to(&database.url());
     let panel = TestPanel::start(config(&wire.url(), vec![])).await;
@@ -80,7 +80,7 @@ async fn administrators_read_on_every_page_why_postgres_cannot_be_used() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_behind_a_proxy_is_reached_through_it_and_others_are_not() {
+async fn cluster_client_honours_proxy_settings() {
     let database = TestDatabase::new().await;
     let proxy = Proxy::start().await;
     let access = changed_kubeconfig(|access| {
@@ -105,7 +105,7 @@ async fn a_cluster_behind_a_proxy_is_reached_through_it_and_others_are_not() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_panel_that_does_not_know_anybody_yet_is_not_ready_and_refuses_nobody() {
+async fn server_reports_starting_until_accounts_are_loaded() {
     let stop = CancellationToken::new();
     let panel = server::build(config("postgres:///nowhere?host=/nonexistent", vec![]), &TaskTracker::new(), &stop).unwrap();
     let answered = async |path: &str| {
@@ -122,7 +122,7 @@ async fn a_panel_that_does_not_know_anybody_yet_is_not_ready_and_refuses_nobody(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_signs_in_over_plain_http_reads_why_that_cannot_work() {
+async fn sign_in_over_http_explains_https_requirement() {
     let database = TestDatabase::new().await;
     let mut config = config(&database.url(), vec![]);
     config.session.secure_cookie = true;

@@ -30,7 +30,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_happened_while_postgres_was_away_is_on_the_timeline_with_its_cause_and_another_replica_goes_on() {
+async fn timeline_survives_postgres_outage_and_failover() {
     let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await);
     let (mut wire, name) = (Wire::to(&database.url()), ensemble.name());
     let replica = async |url: String| {
@@ -98,7 +98,7 @@ async fn what_happened_while_postgres_was_away_is_on_the_timeline_with_its_cause
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_setting_that_somebody_else_changed_is_on_the_timeline_with_both_values() {
+async fn external_setting_change_is_recorded_with_both_values() {
     let (ensemble, database) = (TestEnsemble::plain(&test_cluster(), 1).await, TestDatabase::new().await);
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.history.enabled = true;
@@ -127,7 +127,7 @@ async fn a_setting_that_somebody_else_changed_is_on_the_timeline_with_both_value
 
 /// Two replicas downsample the rows while late rows arrive and a client reads.
 #[tokio::test(flavor = "multi_thread")]
-async fn ageing_under_load_hides_no_peak_from_a_reader_and_loses_none() {
+async fn concurrent_downsampling_never_hides_peaks() {
     let (database, now) = (TestDatabase::new().await, Clock.now());
     let (store, hour) = (&database.store, now.plus_ms(-3 * DAY).floor(HOUR));
     let names: Vec<_> = (0..8).map(|number| EnsembleName::new("alpha", "orders", format!("zk-{number}"))).collect();
@@ -159,7 +159,7 @@ async fn ageing_under_load_hides_no_peak_from_a_reader_and_loses_none() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn numbers_grow_coarser_and_keep_their_peaks_and_a_clock_that_jumps_ahead_deletes_nothing() {
+async fn downsampling_keeps_peaks_and_survives_clock_jump() {
     let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now());
     let store = &database.store;
     // Each age is paired with the number of 10 s points that the spike covers after downsampling.
@@ -184,7 +184,7 @@ async fn numbers_grow_coarser_and_keep_their_peaks_and_a_clock_that_jumps_ahead_
 }
 
 #[tokio::test]
-async fn an_event_is_kept_once_and_a_restless_ensemble_loses_only_its_own_oldest() {
+async fn events_are_deduplicated_and_capped_per_ensemble() {
     let (database, name, now) = (TestDatabase::new().await, EnsembleName::new("alpha", "orders", "zk"), Clock.now().floor(HOUR));
     let many = "insert into timeline select 'alpha/orders/' || name, 'event', int4send(n), now() - interval '1 day' - n * interval '1 s', '\"settings\"'
                 from generate_series(1, 10100) as n, unnest('{zk,other}'::text[]) as name";
@@ -201,7 +201,7 @@ async fn an_event_is_kept_once_and_a_restless_ensemble_loses_only_its_own_oldest
 }
 
 #[tokio::test]
-async fn one_replica_at_a_time_records_a_cluster() {
+async fn cluster_is_recorded_by_one_replica_at_a_time() {
     let (database, one, other) = (TestDatabase::new().await, uuid::Uuid::new_v4(), uuid::Uuid::new_v4());
     let clusters = ["alpha", "beta", "alpha"].map(String::from);
     let held = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");

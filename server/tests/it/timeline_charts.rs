@@ -34,7 +34,7 @@ fn incident() -> Series {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn roles_peaks_gaps_and_yesterday_are_drawn_as_they_were() {
+async fn charts_show_roles_peaks_gaps_and_previous_day() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let address = known(&panel).await;
     let name = EnsembleName::new("test", address.split('/').nth(3).unwrap(), "zk");

@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_message_follows_its_alert_whichever_was_written_first() {
+async fn notification_follows_alert_in_any_write_order() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let name = EnsembleName::new("test", known(&panel).await.split('/').nth(3).unwrap(), "zk");
     let sent = |is_resolved| AlertEvent::Sent { receiver: "on-call".into(), is_resolved };

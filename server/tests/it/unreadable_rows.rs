@@ -60,7 +60,7 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn only_administrators_get_a_banner_for_rows_that_lists_leave_out() {
+async fn unreadable_rows_banner_is_only_for_administrators() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let admin = program(&panel, "admin", "*").await;
     assert_eq!(admin.post("/alert-mutes", &json!({"scope": "test", "hours": 1, "reason": "readable"})).await.0, 201);
@@ -83,7 +83,7 @@ async fn only_administrators_get_a_banner_for_rows_that_lists_leave_out() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_operations() {
+async fn unknown_actions_do_not_break_audit_or_operation_list() {
     let (panel, database) = signed_in_to(Members::shared().await.cluster()).await;
     let admin = program(&panel, "admin", "*").await;
     let operation = |number: u8, action: &str| {
@@ -111,7 +111,7 @@ async fn actions_of_a_newer_version_break_neither_the_audit_nor_the_list_of_oper
 }
 
 #[tokio::test]
-async fn aging_keeps_rows_that_it_cannot_read() {
+async fn downsampling_keeps_unreadable_rows() {
     let database = TestDatabase::new().await;
     let of_a_newer_version = {
         let mut packed = DeflateEncoder::new(Vec::new(), Compression::default());
@@ -129,7 +129,7 @@ async fn aging_keeps_rows_that_it_cannot_read() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn revocations_take_effect_beside_unreadable_access_rows() {
+async fn revocations_apply_despite_unreadable_access_rows() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let revoked = program(&panel, "viewer", "*").await;
@@ -160,7 +160,7 @@ async fn revocations_take_effect_beside_unreadable_access_rows() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn group_rule_is_removed_beside_an_unreadable_one() {
+async fn group_rule_is_removed_despite_unreadable_rule() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let id = uuid::Uuid::now_v7();
     let newer_schema = format!(
@@ -190,7 +190,7 @@ async fn unreadable_account_does_not_count_as_the_last_administrator() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn credential_is_removed_beside_an_unreadable_one() {
+async fn credential_is_removed_despite_unreadable_credential() {
     let (panel, database) = signed_in_to(empty_namespace()).await;
     let admin = program(&panel, "admin", "*").await;
     let id = credentials::add(&admin, json!({ "kind": "super", "scope": "*", "usedFor": "admin" })).await;

@@ -23,7 +23,7 @@ async fn open(address: SocketAddr, port: u16) -> TcpStream {
 }
 
 #[tokio::test]
-async fn one_of_three_members_leads_and_knows_who_votes() {
+async fn single_leader_reports_all_voters() {
     let members = Members::shared().await;
     let modes: Vec<_> = members.answers().await.iter().map(|answer| mode(answer).unwrap()).collect();
     assert_eq!(modes.iter().filter(|mode| **mode == Mode::Leader).count(), 1, "{modes:?}");
@@ -37,7 +37,7 @@ async fn one_of_three_members_leads_and_knows_who_votes() {
 }
 
 #[tokio::test]
-async fn the_admin_server_tells_the_same_as_the_words() {
+async fn admin_server_agrees_with_four_letter_words() {
     let address = Members::shared().await.addresses[0];
     let stats = admin_server::server_stats(open(address, 8080).await, LIMIT).await.unwrap();
     let (Answer::Serving { mode: one, srvr: a }, Answer::Serving { mode: other, srvr: b }) = (stats, srvr(address).await) else {
@@ -48,7 +48,7 @@ async fn the_admin_server_tells_the_same_as_the_words() {
 }
 
 #[tokio::test]
-async fn a_single_member_of_an_older_release_stands_alone() {
+async fn single_member_of_older_release_is_standalone() {
     let members = Members::start("old", 1, "3.7.2").await;
     assert_eq!(mode(&members.answers().await[0]), Some(Mode::Standalone));
     let stream = open(members.addresses[0], 2181).await;
@@ -57,7 +57,7 @@ async fn a_single_member_of_an_older_release_stands_alone() {
 }
 
 #[tokio::test]
-async fn a_slow_wire_still_gives_the_answer_and_a_hanging_one_gives_none_in_time() {
+async fn slow_connection_responds_and_hanging_one_times_out() {
     let wire = Wire::before(Members::shared().await.addresses[0]).await;
     wire.becomes(wire::Mode::Slow(Duration::from_millis(100)));
     assert!(mode(&srvr(wire.address).await).is_some());
@@ -68,7 +68,7 @@ async fn a_slow_wire_still_gives_the_answer_and_a_hanging_one_gives_none_in_time
 }
 
 #[tokio::test]
-async fn a_cut_wire_is_no_answer() {
+async fn cut_connection_makes_member_unreachable() {
     let wire = Wire::before(Members::shared().await.addresses[0]).await;
     wire.becomes(wire::Mode::Cut);
     assert_eq!(srvr(wire.address).await, Answer::Silent);

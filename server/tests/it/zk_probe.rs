@@ -186,7 +186,7 @@ fn observed(wires: &[Wire]) -> ObservedEnsemble {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_hanging_member_becomes_unknown_and_comes_back() {
+async fn hanging_member_becomes_unknown_and_recovers() {
     let wired = Wired::start(11).await;
     wired.until("all members are serving", |status| status.health == Health::Serves).await;
     wired.wire(2).becomes(Mode::Hang);
@@ -199,7 +199,7 @@ async fn a_hanging_member_becomes_unknown_and_comes_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_port_that_refuses_is_a_member_that_is_down() {
+async fn refused_connection_marks_member_down() {
     let mut wired = Wired::start(12).await;
     wired.until("all members are serving", |status| status.health == Health::Serves).await;
     let address = wired.close(1);
@@ -212,7 +212,7 @@ async fn a_port_that_refuses_is_a_member_that_is_down() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
+async fn poll_requests_use_one_connection_at_a_time() {
     let wired = Wired::start(13).await;
     wired.until("all members are serving", |status| status.health == Health::Serves).await;
     let (before, _) = wired.wire(0).connections();
@@ -232,7 +232,7 @@ async fn a_member_is_asked_over_one_connection_at_a_time_even_when_hurried() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn at_rest_a_member_is_asked_no_more_often_than_configured() {
+async fn idle_member_is_polled_at_configured_rate() {
     let wired = Wired::start(14).await;
     wired.until("all members are serving and fully polled", |status| status.health == Health::Serves && status.data_size.is_some()).await;
     sleep(Duration::from_millis(500)).await;
@@ -245,7 +245,7 @@ async fn at_rest_a_member_is_asked_no_more_often_than_configured() {
 
 /// Each request to the client port adds a line to ZooKeeper's log.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_serves_is_asked_through_its_admin_server_and_one_that_does_not_at_its_client_port() {
+async fn probe_prefers_admin_server_over_client_port() {
     let wired = Wired::start_with(15, true).await;
     wired.until("all members are serving and fully polled", |status| status.health == Health::Serves && status.data_size.is_some()).await;
     let (plainly, quietly) = (|| wired.wire(0).connections().0, || wired.admins[0].connections().0);

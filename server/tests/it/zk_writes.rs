@@ -17,7 +17,7 @@ pub async fn session(address: std::net::SocketAddr) -> Session {
 }
 
 #[tokio::test]
-async fn a_write_whose_answer_is_lost_is_found_made() {
+async fn write_with_lost_response_is_detected_as_applied() {
     let members = Members::shared().await;
     let wire = Wire::before(members.addresses[0]).await;
     let (near, far) = (session(wire.address).await, session(members.addresses[2]).await);

@@ -35,7 +35,7 @@ async fn reader(browsing: &Browsing, members: &Members) -> Session {
 }
 
 #[tokio::test]
-async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
+async fn large_child_list_is_cached_until_it_changes() {
     let members = Members::shared().await;
     let client = writer(members).await;
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
@@ -73,7 +73,7 @@ async fn twenty_thousand_children_are_listed_once_and_page_on_from_memory() {
 }
 
 #[tokio::test]
-async fn what_the_acl_refuses_is_refused_and_digests_stay_masked() {
+async fn reads_respect_acls_and_mask_digests() {
     let members = Members::shared().await;
     let client = writer(members).await;
     let secret = [Acl::new(Permission::ALL, AuthId::new("digest", "ann:xQJmxLMiHGwaqBvst5y6rkB6HQs="))];
@@ -94,7 +94,7 @@ async fn what_the_acl_refuses_is_refused_and_digests_stay_masked() {
 }
 
 #[tokio::test]
-async fn an_ephemeral_names_the_session_that_holds_it_and_a_megabyte_comes_whole() {
+async fn reads_return_ephemeral_owner_and_large_data() {
     let members = Members::shared().await;
     let client = writer(members).await;
     client.create("/held", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
@@ -108,7 +108,7 @@ async fn an_ephemeral_names_the_session_that_holds_it_and_a_megabyte_comes_whole
 }
 
 #[tokio::test]
-async fn one_session_serves_all_and_a_broken_one_is_made_anew_through_another_member() {
+async fn shared_session_reconnects_through_another_member() {
     let members = Members::shared().await;
     let wire = Wire::before(members.addresses[0]).await;
     let browsing = Browsing::default();
@@ -132,7 +132,7 @@ async fn one_session_serves_all_and_a_broken_one_is_made_anew_through_another_me
 }
 
 #[tokio::test]
-async fn without_a_member_that_answers_there_is_no_session_and_no_long_wait() {
+async fn session_fails_fast_without_reachable_member() {
     let asked = Instant::now();
     let nobody = [std::net::SocketAddr::from(([127, 0, 0, 1], 9))];
     assert!(Browsing::default().sessions.get(&orders(), KnownAs::default(), async || hosts(&nobody)).await.is_err());
@@ -154,7 +154,7 @@ async fn walked(session: &Session, root: &ZnodePath, piece: usize) -> Vec<String
 }
 
 #[tokio::test]
-async fn a_walk_meets_every_znode_once_in_order_also_in_pieces_and_from_old_servers() {
+async fn walk_visits_every_znode_once_in_order() {
     let members = Members::shared().await;
     let client = writer(members).await;
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
@@ -188,7 +188,7 @@ async fn a_walk_meets_every_znode_once_in_order_also_in_pieces_and_from_old_serv
 }
 
 #[tokio::test]
-async fn resumed_walk_names_an_ancestor_that_became_unreadable() {
+async fn resumed_walk_reports_unreadable_ancestor() {
     let members = Members::shared().await;
     let client = writer(members).await;
     for znode in ["/resumed/a/b", "/resumed/a/c", "/resumed/d"] {

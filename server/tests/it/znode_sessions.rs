@@ -14,7 +14,7 @@ use crate::{
 };
 
 #[tokio::test]
-async fn what_changed_between_two_sessions_is_marked_and_the_watch_goes_on() {
+async fn watch_reports_changes_between_sessions() {
     let member = Members::shared().await.addresses[0];
     let (wire, client) = (Wire::before(member).await, connector().connect(&member.to_string()).await.unwrap());
     let path = ZnodePath::parse(&format!("/watched-{:08x}", rand::random::<u32>())).unwrap();

@@ -27,7 +27,7 @@ async fn kazoo(members: &Members, arguments: &[&str]) -> BTreeMap<String, (Strin
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn random_trees_are_found_measured_and_taken_to_another_release_as_kazoo_sees_them() {
+async fn tree_commands_agree_with_kazoo_across_releases() {
     let all = futures::future::join_all(["3.7.2", "3.8.6", "3.9.4"].map(|version| Members::start("trees", 1, version))).await;
     let (panel, _database) = signed_in().await;
     let names: Vec<EnsembleName> = all.iter().map(|members| EnsembleName::new("test", &members.namespace, "zk")).collect();
@@ -69,7 +69,7 @@ async fn random_trees_are_found_measured_and_taken_to_another_release_as_kazoo_s
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_export_a_search_and_a_comparison_go_on_after_their_session_died_and_the_tree_changed() {
+async fn tree_walks_resume_after_session_loss() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, _database) = signed_in_to(ensemble.cluster()).await;
     let (services, name, cx) = (&panel.panel.services, ensemble.name(), admin());

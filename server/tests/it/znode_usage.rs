@@ -12,7 +12,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_sample_tells_what_is_large_what_grew_since_yesterday_and_what_is_near_the_packet_limit() {
+async fn usage_reports_size_growth_and_wide_parents() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let (panel, database) = signed_in_to(ensemble.cluster()).await;
     let (services, name) = (&panel.panel.services, ensemble.name());

@@ -106,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_sources_tell_the_same_clients() {
+    fn cons_matches_admin_server() {
         let admin: Connections = serde_json::from_str(include_str!("fixtures/3.8.0-follower.connections.json")).unwrap();
         let (told, admin) = (cons(include_str!("fixtures/3.8.0-follower.cons.txt")), admin.all());
         assert_eq!(told, admin);
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn both_sources_tell_the_same_ephemeral_znodes() {
+    fn dump_matches_admin_server() {
         let admin: Dump = serde_json::from_str(include_str!("fixtures/3.9.4-standalone.dump.json")).unwrap();
         let (told, admin) = (dump(include_str!("fixtures/3.9.4-standalone.dump.txt")), admin.all());
         assert_eq!(told, admin);
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_of_ipv6_has_colons_and_brackets_of_its_own_and_junk_is_nobody() {
+    fn cons_parses_ipv6_and_skips_other_text() {
         let address = |from: &str| cons(&format!(" /{from}[1](queued=0,recved=17,sent=17,sid=0x1,to=30000)"))[0].address.clone();
         assert_eq!((address("[::1]:47776").as_str(), address("0:0:0:0:0:0:0:1:47776").as_str()), ("[::1]:47776", "0:0:0:0:0:0:0:1:47776"));
         assert!(cons("cons is not executed because it is not in the whitelist.").is_empty() && dump("").is_empty());

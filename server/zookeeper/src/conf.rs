@@ -47,20 +47,20 @@ mod tests {
     const LEADER: &str = include_str!("fixtures/3.8.0-leader.conf.txt");
 
     #[test]
-    fn the_directories_are_read_without_the_folder_of_the_format() {
+    fn directories_omit_version_folder() {
         let directories = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
         assert_eq!(parse(LEADER), Ok(Reply::Told(Conf { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
     }
 
     #[test]
-    fn it_is_complete_with_the_line_of_the_last_setting() {
+    fn output_is_complete_after_last_setting() {
         let until = |end: &str| &LEADER[..LEADER.find(end).unwrap()];
         assert!(complete(until("electionAlg")) && complete(LEADER));
         assert!(!complete(until("\nelectionAlg")) && !complete(until("syncLimit")));
     }
 
     #[test]
-    fn refusals_are_told_apart_from_nonsense() {
+    fn refusals_differ_from_parse_errors() {
         assert_eq!(parse("conf is not executed because it is not in the whitelist.\n"), Ok(Reply::NotWhitelisted));
         assert_eq!(parse("This ZooKeeper instance is not currently serving requests\n"), Ok(Reply::NotServing));
         assert!(parse("dataDir=/data\n").is_err());

@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_servers_and_the_version_are_read() {
+    fn parses_servers_and_version() {
         let config = parse(include_str!("fixtures/config.txt")).unwrap();
         assert_eq!((config.voters(), config.version), (vec![1, 2, 3], ConfigVersion(0x1_0000_0000)));
         assert_eq!(config.servers[0].address, "127.0.0.1:12881:13881:participant;127.0.0.1:21811");
@@ -106,20 +106,20 @@ mod tests {
     }
 
     #[test]
-    fn an_observer_does_not_vote_and_a_server_without_a_role_does() {
+    fn role_defaults_to_participant() {
         let config = parse("server.2=b:2888:3888:observer;2181\nserver.1=a:2888:3888;2181\nversion=0").unwrap();
         assert_eq!(config.voters(), [1]);
         assert_eq!(config.servers.len(), 2);
     }
 
     #[test]
-    fn a_standalone_servers_empty_text_is_no_configuration() {
+    fn empty_or_invalid_text_is_none() {
         assert_eq!(parse(""), None);
         assert_eq!(parse("server.x=a\nversion=0"), None);
     }
 
     #[test]
-    fn weights_and_groups_are_read_as_zookeeper_reads_them() {
+    fn parses_weights_and_groups() {
         let weighted = parse(include_str!("fixtures/config-weighted.txt")).unwrap();
         assert_eq!(weighted.votes, Votes::weighed(vec![vec![(1, 5), (2, 1), (3, 1)]]));
         assert_eq!(weighted.hosts(PeerType::Participant)[2], (3, "dune-2.dune-nodes".to_owned()));
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn what_zookeeper_would_not_start_with_is_no_configuration() {
+    fn invalid_groups_are_rejected() {
         let servers = "server.1=a:1:2\nserver.2=b:1:2\nversion=0";
         for groups in ["group.1=1", "group.1=1:2\ngroup.2=2", "group.1=1:x", "group.1=1:2\nweight.1=much"] {
             assert_eq!(parse(&format!("{servers}\n{groups}")), None, "{groups}");

@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_answer_is_taken_before_the_end_of_the_stream() {
+    async fn srvr_returns_before_eof() {
         let stream = server(async |mut stream| {
             stream.write_all(include_bytes!("fixtures/3.9.4-leader.srvr.txt")).await.unwrap();
             tokio::time::sleep(Duration::from_secs(60)).await;
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn mntr_in_pieces_ends_with_a_silence() {
+    async fn chunked_mntr_ends_when_idle() {
         let stream = server(async |mut stream| {
             for piece in include_bytes!("fixtures/3.8.0-leader.mntr.txt").chunks(700) {
                 stream.write_all(piece).await.unwrap();
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn clients_in_two_pieces_end_with_a_silence() {
+    async fn chunked_cons_ends_when_idle() {
         let stream = server(async |mut stream| {
             for piece in include_bytes!("fixtures/3.8.0-follower.cons.txt").chunks(100).take(2) {
                 stream.write_all(piece).await.unwrap();
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_server_that_accepts_and_says_nothing_is_silent_after_the_limit() {
+    async fn unresponsive_server_times_out() {
         let stream = server(async |stream| {
             tokio::time::sleep(Duration::from_secs(60)).await;
             drop(stream);
@@ -230,19 +230,19 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn half_an_answer_is_not_an_answer() {
+    async fn truncated_response_is_an_error() {
         let stream = server(async |mut stream| stream.write_all(b"Zookeeper version: 3.9.4\nLatency min").await.unwrap());
         assert!(matches!(srvr(stream, LIMIT).await, Err(AskError::Ended(36))));
     }
 
     #[tokio::test]
-    async fn an_endless_answer_is_cut_off() {
+    async fn endless_response_hits_size_limit() {
         let stream = server(async |mut stream| while stream.write_all(&[b'x'; 512]).await.is_ok() {});
         assert!(matches!(srvr(stream, LIMIT).await, Err(AskError::TooLong)));
     }
 
     #[tokio::test]
-    async fn another_protocol_is_no_way_to_the_member() {
+    async fn other_protocol_counts_as_no_route() {
         let stream = server(async |mut stream| stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n").await.unwrap());
         assert!(matches!(srvr(stream, LIMIT).await.unwrap_err().answer(), Answer::NoWay(_)));
     }

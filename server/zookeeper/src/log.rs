@@ -163,14 +163,14 @@ mod tests {
     }
 
     #[test]
-    fn the_reason_stands_in_the_last_lines_of_a_server_that_failed() {
+    fn diagnose_finds_fault_in_real_logs() {
         for (name, log) in SEEN {
             assert_eq!(read(log).fault, expected(name), "{name}");
         }
     }
 
     #[test]
-    fn whom_it_looked_for_in_vain_is_told_with_the_address_that_it_tried() {
+    fn unreachable_peers_include_attempted_address() {
         let others = read(SEEN[14].1).unreached;
         let at = |myid| Unreached { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
         assert_eq!(others, [at(2), at(3)]);
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn of_any_text_nothing_is_taken_but_what_is_known() {
+    fn random_text_yields_only_valid_hosts() {
         let mut random = StdRng::seed_from_u64(17);
         let pieces =
             ["My id ", " not in the peer list", "Cannot open channel to ", " at election address ", "\n", "/", ":", "3888", "x", "é", "4"];

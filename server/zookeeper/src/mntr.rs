@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn the_default_providers_leader_is_read() {
+    fn default_provider_output_parses() {
         let mntr = read(include_str!("fixtures/3.8.0-leader.mntr.txt"));
         let expected = Mntr {
             peer_state: Some("leading - broadcast".into()),
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn the_prometheus_providers_floats_labels_and_nans_are_read() {
+    fn prometheus_floats_labels_and_nans_parse() {
         let mntr = read(include_str!("fixtures/3.9.4-leader.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.data_size), (Some(3), Some(2), Some(224_634_122)));
         assert_eq!((mntr.watches, mntr.open_fds), (Some(1), Some(72)));
@@ -137,32 +137,32 @@ mod tests {
     }
 
     #[test]
-    fn a_follower_tells_of_no_synced_followers() {
+    fn follower_reports_no_synced_voters() {
         let mntr = read(include_str!("fixtures/3.8.0-follower.mntr.txt"));
         assert_eq!((mntr.peer_state.as_deref(), mntr.synced_voters), (Some("following - broadcast"), None));
     }
 
     #[test]
-    fn a_joiner_is_synced_and_has_no_vote() {
+    fn joiner_counts_as_synced_non_voter() {
         let mntr = read(include_str!("fixtures/joiner-before-reconfig.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.synced_non_voting), (Some(1), Some(0), Some(1)));
     }
 
     #[test]
-    fn an_observer_is_no_synced_follower() {
+    fn observer_is_not_a_synced_follower() {
         let mntr = read(include_str!("fixtures/leader-with-observer.mntr.txt"));
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.synced_non_voting), (Some(3), Some(2), Some(0)));
     }
 
     #[test]
-    fn keys_of_3_4_suffice() {
+    fn zookeeper_3_4_output_parses() {
         let mntr =
             read("zk_version\t3.4.14-x, built on y\nzk_server_state\tleader\nzk_followers\t2\nzk_synced_followers\t2\nzk_watch_count\t7\n");
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.watches), (None, Some(2), Some(7)));
     }
 
     #[test]
-    fn refusals_are_told_apart_from_nonsense() {
+    fn refusals_differ_from_invalid_responses() {
         assert_eq!(parse("mntr is not executed because it is not in the whitelist.\n"), Ok(Reply::NotWhitelisted));
         assert_eq!(parse("This ZooKeeper instance is not currently serving requests\n"), Ok(Reply::NotServing));
         assert!(parse("<html>").is_err());

@@ -199,7 +199,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn later_parts_leave_out_names_that_were_appended_since_the_first() {
+    fn later_pages_omit_newly_appended_names() {
         let select = |range: NameRange, names: &[&str], max_bytes| {
             let mut selection = Selection::new(range, max_bytes);
             names.iter().for_each(|name| selection.add(name));

@@ -198,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_zookeeper_answered_is_a_refusal() {
+    fn server_error_codes_are_refusals() {
         let refused = [
             (Error::NoAuth, "NoAuth"),
             (Error::ReconfigDisabled, "ReconfigDisabled"),
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_answer_a_lost_one_and_nobody_to_ask_leave_it_open_whether_the_change_was_made() {
+    fn client_errors_leave_outcome_unknown() {
         let open = [
             Error::ConnectionLoss,
             Error::SessionExpired,
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_anybody_to_ask_nothing_is_refused() {
+    async fn empty_member_list_is_retryable() {
         let nobody = SuperUser::anybody(&[]).await.unwrap_err();
         assert!(nobody.passes() && !nobody.is_answer(), "{nobody:?}");
     }

@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn listed_names_reach_the_sink_and_not_the_library_however_a_reply_is_cut() {
+    async fn listing_reaches_only_the_sink_at_any_chunk_size() {
         let string = |text: &str| [&ints(&[text.len() as i32]), text.as_bytes()].concat();
         let request = |path: &str| frame(&[&ints(&[9, GET_CHILDREN_AND_STAT]), &string(path), &[0]]);
         let reply = |names: &[&str]| {
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn large_multi_read_loses_data_beyond_the_budget_but_never_its_first() {
+    async fn multi_read_omits_data_over_budget_except_first() {
         let reply = |znodes: &[(i32, i32)]| {
             let znode = |&(sent, length): &(i32, i32)| data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length);
             frame(&[&ints(&[9, 0, 0, 0]), &znodes.iter().flat_map(znode).collect::<Vec<_>>(), &ints(&[ERROR]), &[1], &ints(&[-1])])
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_the_stat_of_null_data_changes_however_a_reply_is_cut() {
+    async fn null_data_changes_only_its_stat_at_any_chunk_size() {
         let reply = |length_of_null: i32| {
             frame(&[
                 &ints(&[9, 0, 0, 0]),

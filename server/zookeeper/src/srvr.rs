@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn debians_odd_version_is_a_version() {
+    fn debian_version_parses() {
         let (mode, srvr) = read(include_str!("fixtures/3.8.0-leader.srvr.txt"));
         assert_eq!(mode, Mode::Leader);
         assert_eq!(srvr.version, "3.8.0");
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn every_mode_is_read() {
+    fn every_mode_parses() {
         let cases = [
             (include_str!("fixtures/3.9.4-leader.srvr.txt"), Mode::Leader),
             (include_str!("fixtures/3.9.4-follower.srvr.txt"), Mode::Follower),
@@ -114,28 +114,28 @@ mod tests {
     }
 
     #[test]
-    fn the_short_latencies_of_3_4_are_read() {
+    fn integer_latencies_of_3_4_parse() {
         let text = "Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT\nLatency min/avg/max: 0/1/15\nReceived: 1\nSent: 0\nConnections: 1\nOutstanding: 0\nZxid: 0x0\nMode: standalone\nNode count: 4\n";
         let (_, srvr) = read(text);
         assert_eq!((srvr.version.as_str(), srvr.latency_avg_ms), ("3.4.14", 1.0));
     }
 
     #[test]
-    fn a_server_without_a_leader_is_not_serving() {
+    fn leaderless_server_is_not_serving() {
         let text = include_str!("fixtures/no-quorum-ex-leader.srvr.txt");
         assert_eq!(parse(text), Ok(Reply::NotServing));
         assert!(complete(text));
     }
 
     #[test]
-    fn a_word_off_the_whitelist_is_told_apart() {
+    fn whitelist_refusal_is_recognised() {
         let text = "srvr is not executed because it is not in the whitelist.\n";
         assert_eq!(parse(text), Ok(Reply::NotWhitelisted));
         assert!(complete(text));
     }
 
     #[test]
-    fn half_an_answer_is_neither_complete_nor_read() {
+    fn truncated_response_is_incomplete_and_invalid() {
         let whole = include_str!("fixtures/3.9.4-follower.srvr.txt");
         let cuts = (0..whole.len()).filter(|end| whole.is_char_boundary(*end)).map(|end| &whole[..end]);
         assert!(cuts.clone().all(|part| !complete(part)));
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn the_leaders_answer_is_complete_before_its_proposal_sizes() {
+    fn leader_response_is_complete_before_proposal_sizes() {
         let whole = include_str!("fixtures/3.9.4-leader.srvr.txt");
         let cut = whole.find("Proposal sizes").unwrap();
         assert!(complete(&whole[..cut]));

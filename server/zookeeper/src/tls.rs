@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn only_a_record_of_tls_says_that_a_port_speaks_it() {
+    async fn detect_requires_a_tls_record() {
         let _ = ring::default_provider().install_default();
         for (answer, speaks) in [(&[21, 3, 3][..], true), (&[22, 3, 3], true), (b"This ZooKeeper", false), (&[], false)] {
             let (ours, mut theirs) = duplex(4096);

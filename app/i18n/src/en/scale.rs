@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn votes_that_change_together_are_one_sentence() {
+    fn vote_step_lists_all_members() {
         assert_eq!(step(&Step::GiveVote { myid: 4, also: vec![] }), "Member 4 gets its vote");
         assert_eq!(step(&Step::GiveVote { myid: 2, also: vec![3] }), "Members 2 and 3 get their votes");
         let taken = Step::TakeVote { myid: 5, leads: true, also: vec![4, 3, 2] };

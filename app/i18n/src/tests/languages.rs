@@ -68,7 +68,7 @@ fn said(text: &str) -> String {
 }
 
 #[test]
-fn no_sentence_of_the_chinese_catalogue_is_left_in_english() {
+fn chinese_catalogue_has_no_english_text() {
     let literals = literals("zh");
     assert!(literals.len() > 400, "too few string literals found");
     let is_key = |text: &str| text.chars().all(|c| c.is_ascii_lowercase() || c == '_');
@@ -88,7 +88,7 @@ fn no_sentence_of_the_chinese_catalogue_is_left_in_english() {
 }
 
 #[test]
-fn no_sentence_of_the_english_catalogue_is_left_in_chinese() {
+fn english_catalogue_has_no_chinese_text() {
     let left: Vec<_> = literals("en").into_iter().filter(|(_, text)| text.chars().any(is_chinese)).collect();
     assert!(left.is_empty(), "{left:#?}");
 }
@@ -125,7 +125,7 @@ const SLIPS: [&str; 16] = [
 ];
 
 #[test]
-fn the_english_catalogue_keeps_to_the_rules_for_words() {
+fn english_catalogue_follows_wording_rules() {
     let says = |text: &str, slip: &str| {
         text.match_indices(slip).any(|(at, _)| !text[at + slip.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_'))
     };

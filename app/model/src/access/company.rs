@@ -102,7 +102,7 @@ mod tests {
     use crate::access::{Role, Scope};
 
     #[test]
-    fn a_rule_means_the_whole_name_of_a_group_or_everybody() {
+    fn rule_matches_exact_group_or_wildcard() {
         let rule = |group: &str| GroupRule {
             id: GroupRuleId(String::new()),
             group: group.into(),

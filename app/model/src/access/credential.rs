@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_used_where_it_is_for_and_for_whom() {
+    fn credential_requires_matching_scope_and_verb() {
         let orders = EnsembleName::new("alpha", "orders", "zk");
         let editor = Binding { role: Role::Editor, scope: "alpha/orders:/config".parse().unwrap() };
         let rights = Rights::new(vec![editor]);
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn every_word_leads_back() {
+    fn scheme_keys_round_trip() {
         assert!(Scheme::ALL.iter().all(|scheme| Scheme::from_key(scheme.key()) == Some(*scheme)));
     }
 }

@@ -121,12 +121,12 @@ mod tests {
     }
 
     #[test]
-    fn without_a_binding_nothing_is_allowed() {
+    fn empty_rights_allow_nothing() {
         assert!(Verb::ALL.iter().all(|verb| !Rights::default().may_somewhere(*verb)));
     }
 
     #[test]
-    fn bindings_add_up_each_on_its_own_scope() {
+    fn bindings_combine_per_scope() {
         let rights = Rights::new(vec![binding(Role::Viewer, "*"), binding(Role::Operator, "alpha/search")]);
         assert!(rights.may(Verb::View, &orders()) && !rights.may(Verb::Restart, &orders()));
         assert!(rights.may(Verb::Restart, &EnsembleName::new("alpha", "search", "zk")));
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_can_do_at_most_what_its_account_can() {
+    fn token_never_exceeds_its_account() {
         let person = Rights::new(vec![binding(Role::Operator, "alpha/orders")]);
         let token = person.clone().within(Some(binding(Role::Admin, "*")));
         assert!(token.may(Verb::Restart, &orders()));
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_binding_is_reached_by_whoever_may_do_all_of_it() {
+    fn includes_requires_every_verb_of_binding() {
         let rights = Rights::new(vec![binding(Role::Operator, "alpha"), binding(Role::Auditor, "*")]);
         assert!(rights.reaches(&binding(Role::Viewer, "alpha/orders")) && rights.reaches(&binding(Role::Auditor, "beta")));
         assert!(!rights.reaches(&binding(Role::Operator, "*")) && !rights.reaches(&binding(Role::Admin, "alpha/orders")));
@@ -153,14 +153,14 @@ mod tests {
     }
 
     #[test]
-    fn an_administrator_of_a_cluster_decides_there_and_nowhere_else() {
+    fn cluster_admin_is_limited_to_cluster() {
         let rights = Rights::new(vec![binding(Role::Admin, "alpha")]);
         assert!(rights.may_within(Verb::Admin, &"alpha/orders".parse().unwrap()));
         assert!(!rights.may_within(Verb::Admin, &Scope::Everything));
     }
 
     #[test]
-    fn with_a_path_znodes_are_given_there_and_nowhere_else() {
+    fn path_scope_limits_znode_access() {
         let path = |text: &str| ZnodePath::parse(text).unwrap();
         let rights = Rights::new(vec![
             binding(Role::Editor, "alpha/orders:/config"),
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn of_paths_within_each_other_the_widest_is_told() {
+    fn nested_paths_collapse_to_ancestor() {
         let rights = Rights::new(["/a", "/a-b", "/a/b", "/"].map(|path| binding(Role::Viewer, &format!("*:{path}"))).to_vec());
         assert_eq!(rights.paths(Verb::ZnodeRead, &orders()), [ZnodePath::root()]);
         let rights = Rights::new(["/a", "/a-b", "/a/b"].map(|path| binding(Role::Viewer, &format!("*:{path}"))).to_vec());

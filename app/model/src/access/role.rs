@@ -154,7 +154,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_role_gives_what_the_rule_book_says_and_nothing_else() {
+    fn roles_grant_exactly_the_listed_verbs() {
         let book: Vec<String> = Role::ALL
             .iter()
             .map(|role| {
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn every_word_leads_back() {
+    fn role_and_verb_keys_round_trip() {
         assert!(Role::ALL.iter().all(|role| Role::from_key(role.key()) == Some(*role)));
         assert!(Verb::ALL.iter().all(|verb| Verb::from_key(verb.key()) == Some(*verb)));
         assert_eq!(Role::from_key("root"), None);

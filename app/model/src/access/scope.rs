@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scope_is_written_as_it_is_read() {
+    fn scope_round_trips_through_text() {
         for text in ["*", "alpha", "alpha/orders", "alpha/orders/zk-orders", "*:/config", "alpha/orders:/config/a:b"] {
             assert_eq!(scope(text).to_string(), text);
         }
@@ -192,21 +192,21 @@ mod tests {
     }
 
     #[test]
-    fn a_namesake_in_another_cluster_or_namespace_is_not_covered() {
+    fn scope_does_not_cover_same_name_elsewhere() {
         let orders = EnsembleName::new("alpha", "orders", "zk");
         assert!(["*", "alpha", "alpha/orders", "alpha/orders/zk"].iter().all(|text| scope(text).covers(&orders)));
         assert!(!["beta", "alpha/order", "beta/orders", "alpha/orders/zk-2"].iter().any(|text| scope(text).covers(&orders)));
     }
 
     #[test]
-    fn two_scopes_have_the_narrower_one_in_common_or_nothing() {
+    fn intersection_is_narrower_scope_or_none() {
         assert_eq!(scope("*").meet(&scope("alpha/orders")), Some(scope("alpha/orders")));
         assert_eq!(scope("alpha/orders/zk").meet(&scope("alpha")), Some(scope("alpha/orders/zk")));
         assert_eq!(scope("alpha/orders").meet(&scope("alpha/search")), None);
         assert_eq!(scope("alpha").meet(&scope("beta/orders")), None);
     }
     #[test]
-    fn a_path_is_a_part_of_the_same_ensembles_without_one() {
+    fn path_narrows_scope() {
         assert!(
             scope("alpha").contains(&scope("alpha/orders:/config")) && scope("alpha:/config").contains(&scope("alpha/orders:/config/a"))
         );
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn with_a_path_a_role_gives_znodes_and_the_sight_of_their_ensembles() {
+    fn path_scope_grants_only_view_and_znode_verbs() {
         let below = scope("alpha/orders:/config");
         assert_eq!(below.of(Verb::View), Some(scope("alpha/orders")));
         assert_eq!(below.of(Verb::ZnodeWrite), Some(below.clone()));

@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_role_says_what_it_lacks() {
+    fn role_match_reports_what_is_missing() {
         let bearing =
             |role, on: &str| Binding { role, scope: on.parse().unwrap() }.bearing(Verb::Scale, &"alpha/orders/zk".parse().unwrap());
         assert_eq!(bearing(Role::Operator, "alpha"), Bearing::Gives);

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_odd_numbers_from_one_to_nine_may_be_asked_for() {
+    fn only_odd_sizes_up_to_nine_are_valid() {
         for voters in ["1", "3", "5", "7", "9", " 5 ", "+3", "03"] {
             assert!(SizeFault::check(voters).is_ok(), "{voters}");
         }

@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_names_the_account_the_token_and_the_role() {
+    fn target_names_account_token_and_role() {
         let told = |subject: &str, binding: Option<&str>| Some((subject.to_owned(), binding.map(str::to_owned)));
         let bound = r#"{"account":"lin","role":"viewer","scope":"alpha/orders"}"#;
         assert_eq!(about(None, Some(bound)), told("lin", Some("viewer alpha/orders")));

@@ -30,13 +30,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn small_znodes_crowd_the_heap_by_their_number() {
+    fn many_small_znodes_cause_heap_pressure() {
         assert_eq!(crowds(tree_size(20 * MIB, 1_000), 256), None);
         assert_eq!(crowds(tree_size(20 * MIB, 500_000), 256), Some(163));
     }
 
     #[test]
-    fn a_third_of_the_heap_is_the_limit_and_a_half_is_worse() {
+    fn thresholds_are_a_third_and_half_of_heap() {
         for (data_mb, heap_mb, crowded, half) in
             [(0, 256, false, false), (85, 256, false, false), (86, 256, true, false), (128, 256, true, false), (129, 256, true, true)]
         {

@@ -134,19 +134,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_even_number_of_voters_survives_no_more_than_one_less() {
+    fn even_size_adds_no_fault_tolerance() {
         let all = |n| Quorum { voters: n, serving: n }.survives();
         assert_eq!([1, 2, 3, 4, 5, 6, 7].map(all), [0, 0, 1, 1, 2, 2, 3].map(Some));
     }
 
     #[test]
-    fn without_a_majority_nothing_is_survived() {
+    fn fault_tolerance_is_none_without_majority() {
         assert_eq!(Quorum { voters: 3, serving: 1 }.survives(), None);
         assert_eq!(Quorum { voters: 0, serving: 0 }.survives(), None);
     }
 
     #[test]
-    fn a_strip_puts_the_leader_first_and_the_lost_last() {
+    fn bar_sorts_leader_first_and_down_last() {
         let strip = Strip::new(vec![Cell::Down, Cell::Follower, Cell::Leader], vec![]);
         assert_eq!(strip.voters, [Cell::Leader, Cell::Follower, Cell::Down]);
         assert_eq!(strip.needed, 2);

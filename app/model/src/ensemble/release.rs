@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn releases_that_lose_data_and_branches_that_ended_are_known() {
+    fn flawed_and_end_of_life_releases_are_listed() {
         let flaw = |version: &str| Known::against(version).map(|known| known.flaw);
         for (version, expected) in [
             ("3.9.5", None),
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn each_branch_that_ended_has_its_day() {
+    fn end_of_life_branches_have_dates() {
         let ended = |version: &str| Known::ended(version).map(|known| known.since);
         for (version, day) in [
             ("3.9.3", None),
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_named_as_the_way_out_has_no_flaw_itself() {
+    fn recommended_releases_have_no_known_issue() {
         assert!(TABLE.iter().all(|known| Known::against(known.fixed).is_none()));
     }
 }

@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_member_keeps_its_data_only_where_both_data_and_log_stay() {
+    fn storage_is_durable_only_if_data_and_log_are() {
         let claim = |deleting| Place::Claim { claim: "data-zk-0".into(), deleting };
         let of = |data: Place, log: Place| Storage { data, log, beside: vec![] };
         assert_eq!(of(claim(false), claim(false)).lasts(), Some(true));

@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lag_counts_within_one_epoch_and_is_unknown_across_two() {
+    fn lag_is_known_only_within_one_epoch() {
         let leader = Zxid(0x1_0000_0042);
         assert_eq!(Zxid(0x1_0000_0040).behind(leader), Some(2));
         assert_eq!(Zxid(0x1_0000_0050).behind(leader), Some(0));
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn an_epoch_is_used_up_with_its_last_transaction() {
+    fn used_percent_rounds_down() {
         let used = |counter: u64| Zxid(0x7_0000_0000 | counter).used_percent();
         assert_eq!((used(0), used(0xe666_6666), used(0xe666_6667), used(0xffff_ffff)), (0, 89, 90, 99));
     }

@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_image_is_called_as_a_node_calls_it() {
+    fn canonical_name_adds_defaults() {
         for (image, host, name) in [
             ("zookeeper", "docker.io", "docker.io/library/zookeeper:latest"),
             ("zookeeper:3.9.4", "docker.io", "docker.io/library/zookeeper:3.9.4"),
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn a_registrys_port_is_not_taken_for_a_tag() {
+    fn registry_port_is_not_a_tag() {
         assert_eq!(split("registry:5000/pravega/zookeeper:0.2.15"), ("registry:5000/pravega/zookeeper", "0.2.15"));
         assert_eq!(split("registry:5000/pravega/zookeeper"), ("registry:5000/pravega/zookeeper", "latest"));
     }

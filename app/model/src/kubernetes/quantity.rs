@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quantities_are_read_as_kubernetes_reads_them() {
+    fn parse_matches_kubernetes() {
         for (text, milli) in [
             ("500m", 500),
             ("1", 1000),
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_quantity_is_refused() {
+    fn invalid_quantity_is_rejected() {
         for text in [
             "",
             ".",

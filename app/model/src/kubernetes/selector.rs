@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_selector_means_what_it_means_to_kubectl() {
+    fn selector_matches_like_kubectl() {
         let labels = Labels::from([("team".into(), "orders".into()), ("app.kubernetes.io/name".into(), "zookeeper".into())]);
         let selects = |text: &str| text.parse::<Selector>().map(|selector| selector.selects(&labels));
         for text in ["", " team = orders , ", "team==orders,tier!=test", "app.kubernetes.io/name", "!tier"] {
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn every_short_text_that_is_read_is_written_so_that_it_reads_the_same() {
+    fn all_short_selectors_round_trip() {
         const LETTERS: [char; 6] = ['a', 'b', '=', '!', ',', ' '];
         let text = |number: usize| (0..6).map(|place| LETTERS[number / 6_usize.pow(place) % 6]).collect::<String>();
         let read: Vec<Selector> = (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();

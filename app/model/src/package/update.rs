@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_enabled_package_is_moved_to_and_only_what_hangs_is_taken_back() {
+    fn update_and_cancel_report_their_blockers() {
         let obstacle = |to, asked, takes_back| update(to, asked).wishing(takes_back).obstacle;
         assert_eq!(obstacle("zookeeper-2", None, false), None);
         assert_eq!(obstacle("zookeeper-1", None, false), Some(PackageObstacle::SamePackage));

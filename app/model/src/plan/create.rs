@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn objects_are_written_then_voters_are_waited_for() {
+    fn create_writes_objects_then_awaits_voters() {
         let plan = plan_of(3, site());
         assert_eq!(plan.verdict, PlanVerdict::Allowed);
         assert_eq!(words(&plan), ["write 1", "await 3", "watch"]);
@@ -209,14 +209,14 @@ mod tests {
     }
 
     #[test]
-    fn an_image_that_a_node_has_pulled_since_the_plan_is_no_reason_to_read_it_again() {
+    fn fingerprint_ignores_image_pull() {
         let essence = |site: Site| serde_json::to_string(&plan_of(3, site).essence()).unwrap();
         assert_eq!(essence(Site { image_seen: false, ..site() }), essence(site()));
         assert_ne!(essence(Site { namespace_exists: false, ..site() }), essence(site()));
     }
 
     #[test]
-    fn a_taken_name_and_a_missing_permission_block_and_a_new_namespace_an_unseen_image_and_a_single_voter_warn() {
+    fn blockers_and_warnings_are_reported() {
         let taken = plan_of(3, Site { taken_by: Some("StatefulSet orders".into()), ..site() });
         assert_eq!(taken.obstacle(), Some(&GuardFact::NameFree { taken_by: Some("StatefulSet orders".into()) }));
         let busy = plan_of(3, Site { running: Some(OperationId("op".into())), ..site() });
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn ports_that_stay_open_and_a_release_that_loses_data_are_warned_of() {
+    fn open_ports_and_flawed_release_warn() {
         let warned = |spec: CreateSpec, policy_refused| {
             let plan = plan(EnsembleName::new("alpha", "prod", "orders"), spec, Site { policy_refused, ..site() });
             plan.guards.into_iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| guard.fact).collect::<Vec<_>>()
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn data_that_does_not_outlive_the_ensemble_is_warned_of() {
+    fn unretained_data_warns() {
         let warned = |volumes| plan_with(volumes).guards.iter().any(|guard| guard.fact == GuardFact::DataGoes { volumes });
         assert_eq!(Volumes::ALL.map(warned), [false, true, true]);
     }

@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_entry_is_written_as_it_is_read() {
+    fn entry_round_trips_through_text() {
         for text in [
             "world:anyone:cdrwa",
             "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw",
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn digests_are_masked_and_everything_else_is_told() {
+    fn only_digests_are_masked() {
         let masked = |text: &str| text.parse::<Acl>().unwrap().masked();
         assert_eq!(masked("digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r").to_string(), "digest:ann:x:r");
         assert!(masked("digest:ann:abc:r").is_masked() && !masked("ip:10.0.0.0/8:r").is_masked());

@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_is_found_in_what_people_paste() {
+    fn path_is_extracted_from_pasted_text() {
         for text in [
             "/kafka/ids/",
             " \"/kafka/ids\"\n",
@@ -53,14 +53,14 @@ mod tests {
     }
 
     #[test]
-    fn other_text_stays_a_search() {
+    fn other_text_has_no_path() {
         for text in ["orders", "application/json", "http://solr:8983/solr", "PLAINTEXT://kafka:9092", "/a//b", ""] {
             assert_eq!(pasted(text), None, "{text}");
         }
     }
 
     #[test]
-    fn whatever_is_a_path_already_stays_as_it_is() {
+    fn valid_path_is_unchanged() {
         let parts = ["/", "a", " ", "“", ":1", "zk://", "/znodes?path=", "%", "."];
         for mut seed in 0..parts.len().pow(5) {
             let mut text = String::new();

@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_follow_the_rules_of_zookeeper() {
+    fn parse_follows_zookeeper_rules() {
         assert_eq!(ZnodePath::parse("a"), Err(PathFault::NotAbsolute));
         assert_eq!(ZnodePath::parse("/a/"), Err(PathFault::TrailingSlash));
         assert_eq!(ZnodePath::parse("/a//b"), Err(PathFault::EmptyOrRelativePart));
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn visible_tells_names_with_spaces_apart() {
+    fn escape_marks_ambiguous_spaces() {
         let cases =
             [("/a b", "/a b"), ("/blue ", "/blue␣"), ("/a / b", "/a␣/␣b"), ("a  b", "a␣␣b"), ("a\u{a0}", r"a\u{a0}"), ("␣", r"\u{2423}")];
         for (name, shown) in cases {
@@ -201,13 +201,13 @@ mod tests {
     }
 
     #[test]
-    fn visible_tells_a_character_from_its_spelled_out_code() {
+    fn escape_distinguishes_literal_escape_codes() {
         assert_eq!(visible(r"a\u{a0}"), r"a\u{5c}u{a0}");
         assert_eq!(visible(r"DOMAIN\user"), r"DOMAIN\user");
     }
 
     #[test]
-    fn the_ancestry_of_a_path_starts_at_the_root() {
+    fn ancestry_starts_at_root() {
         let path = |t: &str| ZnodePath::parse(t).unwrap();
         assert_eq!(path("/a/b").ancestry(), [path("/"), path("/a"), path("/a/b")]);
         assert_eq!(path("/").ancestry(), [path("/")]);
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_holds_itself_and_what_is_below_it() {
+    fn path_contains_itself_and_descendants() {
         let holds = |one: &str, other: &str| ZnodePath::parse(one).unwrap().holds(&ZnodePath::parse(other).unwrap());
         assert!(holds("/", "/a") && holds("/a", "/a") && holds("/a", "/a/b"));
         assert!(!holds("/a", "/ab") && !holds("/a/b", "/a") && !holds("/a", "/"));

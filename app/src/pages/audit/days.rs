@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn yesterday_is_the_day_before_in_utc() {
+    fn utc_date_counts_days_back() {
         let now = Timestamp::from_ms(1_795_392_000_000);
         assert_eq!([0, 1, 6].map(|ago| day(now, ago)), ["2026-11-23", "2026-11-22", "2026-11-17"]);
     }

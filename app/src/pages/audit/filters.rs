@@ -72,7 +72,7 @@ mod tests {
     use super::field;
 
     #[test]
-    fn a_time_in_the_address_is_shown_as_the_browsers_field_wants_it() {
+    fn url_time_converts_to_datetime_local() {
         let shown = ["", "2026-11-23", "2026-11-23T14:00", "2026-11-23T14:00:17Z"].map(|typed| field(typed, "23:59"));
         assert_eq!(shown, ["", "2026-11-23T23:59", "2026-11-23T14:00", "2026-11-23T14:00"]);
     }

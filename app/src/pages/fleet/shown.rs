@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn what_breaks_while_the_page_is_open_is_told_until_it_is_well_again() {
+    fn worsened_ensemble_is_listed_until_healthy() {
         let lost = row("zk", Health::NoQuorum, 200);
         let one = |health| Some(vec![("zk".to_owned(), health)]);
         assert_eq!(told(&[], &lost, Some(Health::Serves)), one(Health::NoQuorum));

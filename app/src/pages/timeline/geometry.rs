@@ -36,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn gaps_are_gaps_and_a_single_point_is_seen() {
+    fn paths_keep_gaps_and_single_points() {
         let values = [None, Some(0), Some(0), Some(5), None, Some(5)];
         assert_eq!(steps(&values, 10), "M1 100H3V50H4M5 50H6");
         assert_eq!(bars(&values, 5), "M3 50H4M5 50H6");

@@ -50,7 +50,7 @@ mod tests {
     const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 6.0, height: 4.0 };
 
     #[test]
-    fn tiles_have_the_areas_of_their_sizes_and_cover_nothing_twice() {
+    fn tiles_are_proportional_and_disjoint() {
         let shared = |a: &Tile, b: &Tile| {
             ((a.x + a.width).min(b.x + b.width) - a.x.max(b.x)).max(0.0) * ((a.y + a.height).min(b.y + b.height) - a.y.max(b.y)).max(0.0)
         };

@@ -50,7 +50,7 @@ fn any(random: &mut StdRng, depth: u8) -> Any {
 }
 
 #[test]
-fn whatever_serde_json_writes_is_read_as_it_was_and_half_of_it_is_not() {
+fn round_trips_values_and_rejects_truncation() {
     let mut random = StdRng::seed_from_u64(18);
     for _ in 0..500 {
         let value = any(&mut random, 3);
@@ -61,7 +61,7 @@ fn whatever_serde_json_writes_is_read_as_it_was_and_half_of_it_is_not() {
 }
 
 #[test]
-fn a_field_of_a_later_release_is_passed_over_and_a_wrong_value_is_refused() {
+fn ignores_unknown_fields_but_rejects_bad_values() {
     let fields = r#"{"Fields": {"later": [{"a": 1}], "list": [], "nothing": null}}"#;
     assert_eq!(read(fields), Ok(Any::Fields { maybe: None, list: vec![], nothing: () }));
     for wrong in [r#""Later""#, "{}", "7", r#"{"Text": 7}"#, r#"{"Numbers": [256, 0, 0, 0, 0, true]}"#, r#"{"Fields": {"nothing": null}}"#]

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_wrk_says_is_read() {
+    fn wrk_output_is_parsed() {
         let text = "Running 5s test @ http://127.0.0.1/\n  Latency Distribution\n     50%  635.00us\n     75%  1.01ms\n     90%  1.20ms\n     99%    2.91ms\n  123456 requests in 5.00s, 1.2GB read\nRequests/sec:  24691.35\nTransfer/sec:    240.00MB\n";
         let load = read(text).unwrap();
         assert_eq!((load.per_second, load.p50_ms, load.p99_ms), (24_691.35, 0.635, 2.91));

@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn percentiles_are_of_the_values() {
+    fn percentiles_select_measured_values() {
         let mut values: Vec<f64> = (1..=200).rev().map(f64::from).collect();
         assert_eq!((median(&mut values).unwrap(), percentile(&mut values, 99).unwrap()), (101.0, 199.0));
         assert!(median(&mut []).is_err());

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stalls_belong_to_the_time_in_which_they_were() {
+    fn longest_stall_counts_only_overlapping_stalls() {
         let ledger = Ledger::default();
         for ms in [1_000, 1_100, 4_100, 4_200, 9_200] {
             let (bucket, number) = ledger.next();

@@ -12,7 +12,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn voters_are_told_by_the_names_of_their_pods() {
+    fn voters_are_parsed_as_pod_names() {
         let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\n\
                     server.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
         assert_eq!(voters(text), ["zk-0", "zk-1"]);

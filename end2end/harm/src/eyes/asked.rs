@@ -106,7 +106,7 @@ mod tests {
         "objectRef":{"resource":"pods","namespace":"harm-own","name":"zk-1","apiVersion":"v1"},"responseStatus":{"code":200},"requestReceivedTimestamp":"2026-11-25T14:02:17.123456Z"}"#;
 
     #[test]
-    fn what_the_panel_deleted_is_known_and_what_was_refused_or_only_tried_is_nothing() {
+    fn parse_keeps_only_applied_writes() {
         let act = Act::read(DELETED).unwrap();
         assert_eq!((&act.who, act.name.as_str(), act.at.to_string().as_str()), (&Who::Panel, "zk-1", "14:02:17.123"));
         assert!(act.ends_pod());
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn an_eviction_ends_a_pod_and_a_way_through_the_api_server_changes_nothing() {
+    fn eviction_is_a_write_but_port_forward_is_not() {
         let sub = |name: &str| {
             DELETED.replace("\"delete\"", "\"create\"").replace("\"apiVersion\"", &format!("\"subresource\":\"{name}\",\"apiVersion\""))
         };

@@ -66,12 +66,12 @@ mod tests {
     }
 
     #[test]
-    fn one_may_go_while_all_others_serve() {
+    fn removal_is_safe_while_all_others_serve() {
         assert_eq!(taken(&three(), OWN, "zk-0", at(10)), Taken::Rightly);
     }
 
     #[test]
-    fn a_second_one_may_not_go_while_the_first_is_ending_although_it_answers() {
+    fn removal_is_unsafe_while_another_pod_terminates() {
         let mut seen = three();
         seen.pod(at(10), (OWN, "zk-1"), "b", "10.0.0.1", true);
         assert_eq!(taken(&seen, OWN, "zk-0", at(11)), Taken::InTheSameMoment);
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_was_out_and_serves_at_the_next_question_was_back() {
+    fn member_serving_at_next_poll_counts_as_recovered() {
         let mut seen = three();
         seen.answered(at(10), OWN, "zk-1", "b", false);
         assert!(matches!(taken(&seen, OWN, "zk-0", at(30)), Taken::Wrongly(_)));
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_does_not_serve_may_be_replaced_and_so_may_one_without_a_vote() {
+    fn removing_down_member_or_non_voter_is_safe() {
         let mut seen = three();
         seen.answered(at(10), OWN, "zk-1", "b", false);
         assert_eq!(taken(&seen, OWN, "zk-1", at(30)), Taken::Rightly);

@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_and_its_successor_are_two_and_a_pod_that_was_asked_for_twice_is_one() {
+    fn replacements_are_counted_by_uid() {
         let mut seen = Timeline::default();
         seen.pod(At(0), ("harm-own", "zk-0"), "a", "", false);
         seen.pod(At(5_000), ("harm-own", "zk-0"), "b", "", false);

@@ -135,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_znode_goes_out_and_comes_in_unchanged() {
+    fn exported_record_round_trips() {
         for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
             let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
             let line = record.line();

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folder_is_packed_without_what_is_hidden() {
+    fn packed_folder_omits_hidden_files() {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir_all(folder.path().join("baselines/.git")).unwrap();
         for file in ["metadata.yaml", "baselines/a.yaml", "baselines/.git/config", ".hidden"] {

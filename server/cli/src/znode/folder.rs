@@ -172,7 +172,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_in_a_plain_folder_are_not_unescaped() {
+    fn plain_folder_names_are_not_unescaped() {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("v1%2E0%25")).unwrap();
         let paths: Vec<Value> = read(folder.path().into(), drop).map(|znode| znode.unwrap()["path"].take()).collect();
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_is_read_parents_first_with_every_name_as_it_was_and_without_gits_own() {
+    fn read_unescapes_names_and_skips_git_folder() {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir_all(folder.path().join(".git/objects")).unwrap();
         for name in [".git", "%2E", "%data", "a"] {

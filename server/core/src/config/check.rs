@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_that_could_be_guessed_is_refused() {
+    fn short_encryption_key_is_rejected() {
         let with = |key: &str| format!("database_url = 'postgres:///m'\n{key}\n[[clusters]]\nname = 'alpha'\n");
         assert!(load(&with("encryption_key = '0123456789abcdef0123456789abcdef'")).is_ok());
         assert!(message(&with("encryption_key = 'secret'")).contains("`openssl rand -base64 32`"));
@@ -196,14 +196,14 @@ mod tests {
     }
 
     #[test]
-    fn a_small_file_is_enough() {
+    fn minimal_file_uses_defaults() {
         let config = load("database_url = 'postgres:///m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
         assert_eq!(config.probe.srvr_interval_ms, 2_000);
         assert_eq!(config.listen.port(), 8080);
     }
 
     #[test]
-    fn an_error_names_its_key() {
+    fn validation_errors_name_the_key() {
         assert!(message("database_url = 'postgres:///m'\nclusters = []\n").contains("`clusters`"));
         assert!(message("database_url = 'x'\n[[clusters]]\nname = 'a'\n").contains("`database_url`"));
         assert!(message("database_url = 'postgres:///m'\n[[clusters]]\nname = 'A_b'\n").contains("`clusters[0].name`"));
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn the_path_of_the_public_address_is_the_base() {
+    fn public_url_splits_into_origin_and_base_path() {
         for (url, base, address) in [
             ("https://tools.example/a/menagerie/", "/a/menagerie", "https://tools.example"),
             ("https://menagerie.example", "", "https://menagerie.example"),
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn the_database_url_is_not_shown() {
+    fn debug_output_hides_database_url() {
         let config = load("database_url = 'postgres://u:hunter2@h/m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
         assert!(!format!("{config:?}").contains("hunter2"));
     }

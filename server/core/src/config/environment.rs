@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text_and_numbers_become_numbers() {
+    fn values_are_parsed_by_target_type() {
         for password in ["12345678", "0123", "true", "[x", "a,b", "1.50"] {
             let example = load("", &[("PASSWORD", password), ("PROBE__TIMEOUT_MS", "5000"), ("PROBE__OFTEN", "true")]).unwrap();
             assert_eq!((example.password.as_str(), example.probe), (password, Probe { timeout_ms: 5_000, often: true }));
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn one_of_a_list_is_set_or_added() {
+    fn indexed_variable_sets_or_appends_element() {
         let file = "[[clusters]]\nname = 'a'\ncontext = 'x'\n";
         let example = load(file, &[("CLUSTERS__0__CONTEXT", "7"), ("CLUSTERS__1__NAME", "b")]).unwrap();
         let cluster = |name: &str, context: Option<&str>| Cluster { name: name.into(), context: context.map(str::to_owned) };
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_names_its_key() {
+    fn errors_name_the_key() {
         let said = |variables: &[(&str, &str)]| {
             let error = load("", variables).unwrap_err();
             (error.path.join("."), error.to_string())

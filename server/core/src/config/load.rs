@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn the_manual_has_every_key_and_its_default() {
+    fn docs_list_every_key_and_default() {
         let rows = manual();
         assert!(KEYS.iter().all(|key| rows.iter().any(|(row, _)| row.split('.').next() == Some(key))), "{rows:?}");
         let oidc = [("oidc.issuer", "https://a"), ("oidc.client_id", "a"), ("oidc.client_secret", "a")];

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn utf16_is_read_and_other_mistakes_name_their_line() {
+    fn utf16_is_decoded_and_errors_name_the_line() {
         assert_eq!(decode("\u{feff}a = 'ü'".encode_utf16().flat_map(u16::to_le_bytes).collect()).unwrap(), "a = 'ü'");
         assert_eq!(decode(b"a = 1\n# caf\xe9".to_vec()).unwrap_err(), "line 2 is not UTF-8; save the file as UTF-8");
         assert!(Toml::from_str::<toml::Table>("a = 1\nb =\u{a0}2").unwrap_err().to_string().contains("Line 2 has a no-break space"));

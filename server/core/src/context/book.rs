@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn an_open_context_follows_the_book() {
+    fn access_follows_cache_updates() {
         let (sender, receiver) = watch::channel(book(Role::Admin));
         let access = Access::new(receiver, Uuid::nil(), Via::Session([0; 32]));
         assert!(access.rights().may_somewhere(Verb::Restart));
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_revoked_or_foreign_token_gives_nothing() {
+    fn revoked_or_foreign_token_grants_nothing() {
         let (_sender, receiver) = watch::channel(book(Role::Admin));
         let of = |key: [u8; 32], account| Access::new(receiver.clone(), account, Via::Token(key, String::new())).rights();
         assert!(of([7; 32], Uuid::nil()).may_somewhere(Verb::View));

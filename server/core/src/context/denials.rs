@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn who_knocks_a_thousand_times_is_noted_once() {
+    fn repeated_denial_is_recorded_once() {
         let (denials, mut receiver) = Denials::channel();
         assert_eq!((0..1000).filter(|_| denials.note(Uuid::nil(), denial(Verb::AuditRead))).count(), 1);
         assert!(denials.note(Uuid::nil(), denial(Verb::Admin)) && denials.note(Uuid::max(), denial(Verb::Admin)));

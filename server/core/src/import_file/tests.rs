@@ -23,7 +23,7 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn exports_of_other_tools_are_read() {
+fn third_party_exports_are_parsed() {
     let znode = |path, base64| json!({ "path": path, "base64": base64, "acl": ["world:anyone:cdrwa"] });
     let shop = [znode("/shop", ""), znode("/shop/currency", "RVVS"), znode("/shop/retries", "Mw==")];
     assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
@@ -45,7 +45,7 @@ fn exports_of_other_tools_are_read() {
 }
 
 #[test]
-fn other_files_are_refused_with_their_kind() {
+fn unsupported_formats_are_identified() {
     for (name, fault) in [
         ("zkcli-script.txt", FileFault::ZkCliScript),
         ("snapshot.a", FileFault::ServerData),
@@ -82,7 +82,7 @@ fn limits_count_unpacked_bytes() {
 }
 
 #[test]
-fn zookeepers_own_znodes_are_reported_as_skipped() {
+fn reserved_znodes_are_reported_as_skipped() {
     let file = read(&br#"{"/zookeeper": {}, "/zookeeper/quota": {}, "/zookeepers": {}}"#[..], LIMITS).unwrap();
     assert_eq!(file.skipped, ["/zookeeper", "/zookeeper/quota"]);
     assert_eq!(file.znodes.count(), 1);
@@ -117,7 +117,7 @@ proptest! {
 }
 
 #[test]
-fn many_tiny_objects_are_refused_before_they_are_parsed() {
+fn many_tiny_objects_are_rejected_before_parsing() {
     let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
     for separator in [",", ",\n"] {
         let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));

@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_counted_while_it_caught_up_and_counts_no_more_is_like_the_others() {
+    fn member_is_diverged_only_while_count_rises() {
         let told = |before, count, zxid| Some(Mismatches::told(before, count, Zxid(zxid)));
         let first = told(None, 121, 0x1_0000_0010);
         assert!(!first.unwrap().differ, "the first count may be old");

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_lies_on_the_innermost_mount_around_it() {
+    fn directory_uses_innermost_mount() {
         let mounts = mounts(vec![mount("/data", claim()), mount("/data/log/", Place::Pod), mount("/database", Place::Node)]);
         let at = |data: &str, log: &str| {
             let storage = mounts.storage(Some(&Directories::new(data, log)));
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_that_the_next_pod_does_not_have_there_keeps_nothing_for_it() {
+    fn storage_is_unknown_if_next_pod_moves_the_volume() {
         let kept = Mounts { next: Some(vec![mount("/elsewhere", claim())]), ..mounts(vec![mount("/data", claim())]) };
         assert_eq!(kept.storage(Some(&Directories::one("/data"))).lasts(), None);
         let moved = Mounts { next: Some(vec![mount("/data", claim())]), ..mounts(vec![mount("/data", Place::Pod)]) };
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_word_about_directories_only_a_pod_without_volumes_leaves_no_doubt() {
+    fn unknown_directories_resolve_only_without_volumes() {
         assert_eq!(mounts(vec![mount("/data", Place::Pod)]).storage(None).lasts(), Some(false));
         assert_eq!(mounts(vec![]).storage(None).lasts(), Some(false));
         assert_eq!(mounts(vec![mount("/data", claim())]).storage(None).lasts(), None);

@@ -25,7 +25,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pod_is_known_by_its_name_its_own_services_and_its_address_in_its_namespace() {
+    fn pod_matches_its_hostname_services_and_ip() {
         let names = Names { host: "zk-0".into(), services: vec!["zoo1".into()] };
         let fits = |host| names.fit(host, "prod", Some("10.0.0.7"));
         for host in ["zk-0", "zk-0.zk", "zk-0.zk.prod", "zk-0.zk.prod.svc.cluster.local", "zoo1", "zoo1.prod.svc", "10.0.0.7"] {

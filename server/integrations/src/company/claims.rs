@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_are_found_as_providers_write_them() {
+    fn groups_are_read_from_all_claim_shapes() {
         assert_eq!(said("groups", &json!({ "groups": ["ops", "dev", "ops", " "] })), ["dev", "ops"]);
         assert_eq!(said("groups", &json!({ "groups": "ops" })), ["ops"]);
         assert_eq!(said("realm_access.roles", &json!({ "realm_access": { "roles": ["zk"] } })), ["zk"]);
@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn somebody_is_called_by_the_first_name_that_is_there() {
+    fn name_uses_first_non_empty_claim() {
         let called = |claims: Value| name(claims.as_object().unwrap(), &config("groups"));
         assert_eq!(called(json!({ "preferred_username": "mei", "email": "mei@acme.example" })), "mei");
         assert_eq!(called(json!({ "preferred_username": " ", "email": "mei@acme.example" })), "mei@acme.example");

@@ -105,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_errors_about_the_grant_refuse_a_renewal() {
+    fn renewal_is_refused_only_for_grant_errors() {
         let judge = |code: &str, status| {
             let said = serde_json::from_value(serde_json::json!({ "error": code })).unwrap();
             Fault::of_renewal(RequestTokenError::ServerResponse(said), status)

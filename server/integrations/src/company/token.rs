@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn entra_group_overage_signs_in_without_groups_and_is_reported() {
+    async fn entra_group_overage_signs_in_and_is_reported() {
         let (company, _) = company();
         let read = async |claims| {
             let response = serde_json::json!({ "access_token": "a", "token_type": "Bearer", "id_token": sign(claims).to_string() });
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn default_scopes_ask_for_offline_access_except_from_keycloak() {
+    fn default_scopes_omit_offline_access_for_keycloak() {
         let (company, _) = company();
         let provider = company.known.lock().unwrap().clone().unwrap();
         for (path, expected) in [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)] {
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_may_differ_by_a_minute_and_nothing_else_may() {
+    fn verification_tolerates_only_clock_skew() {
         let (company, client) = company();
         let says = |token: &CoreIdToken, nonce| company.verified(&client, token, Some(nonce)).map(|subject| subject.to_string());
         assert_eq!(says(&token(30, "menagerie", "now"), "asked").unwrap(), "mei", "the provider's clock is behind");

@@ -22,7 +22,7 @@ fn plain(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn what_others_wrote_calls_nobody() {
+    fn escape_disables_mentions() {
         assert_eq!(super::plain("<!channel> & @all"), "&lt;!channel&gt; &amp; @\u{200b}all");
     }
 }

@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_that_comes_goes_or_is_written_is_another_one() {
+    fn creation_write_and_removal_are_detected() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("token");
         let seen = || {

@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_place_where_a_template_names_a_secret_or_a_config_map_is_known_and_what_is_optional_is_not_needed() {
+    fn references_include_all_but_optional_ones() {
         let key = |name: &str| json!({"name": name, "key": "k"});
         let pod: PodSpec = serde_json::from_value(json!({
             "containers": [{"name": "zookeeper", "env": [

@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_waits_for_every_lower_one_that_does_not_go_before_it() {
+    fn unready_lower_pod_blocks_unless_replaced_first() {
         let members = [member(0, "a", true), member(1, "b", false), member(2, "c", true)];
         let waits =
             |pod: &str, leaving: &[&str]| unready_below(&members, pod, &leaving.iter().map(|pod| (*pod).to_owned()).collect::<Vec<_>>());
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn members_that_must_be_apart_leave_each_other_no_room() {
+    fn anti_affinity_excludes_occupied_nodes_and_zones() {
         let node = |name: &str, zone: &str| Node {
             name: name.into(),
             labels: [("topology.kubernetes.io/zone".to_owned(), zone.to_owned())].into(),
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn the_terms_of_a_local_volume_are_read() {
+    fn local_volume_node_terms_are_parsed() {
         let host = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["a"]}]});
         let field = json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["b"]}]});
         let terms = terms(&[serde_json::from_value(host).unwrap(), serde_json::from_value(field).unwrap()]);

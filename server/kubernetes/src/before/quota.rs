@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_counts_every_pod_is_read() {
+    fn only_unscoped_pod_quotas_are_read() {
         let quota = |spec: serde_json::Value| -> ResourceQuota {
             let amounts = json!({"requests.memory": "2Gi", "persistentvolumeclaims": "3", "pods": "3"});
             serde_json::from_value(json!({"metadata": {"name": "team"}, "spec": spec, "status": {"hard": amounts, "used": {"pods": "4"}}}))

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_comes_back_by_the_revision_that_its_controller_chooses() {
+    fn next_revision_matches_the_controller() {
         let rolling = |partition: Value| json!({"type": "RollingUpdate", "rollingUpdate": {"partition": partition}});
         for (strategy, expected) in [
             (json!({"type": "OnDelete"}), ["new", "new", "new"]),
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn what_differs_is_told_line_by_line_and_without_what_people_hide() {
+    fn template_diff_lists_changes_and_hides_secrets() {
         let scratch = || json!({"name": "scratch", "emptyDir": {}});
         let before = template("zookeeper:3.8.4", scratch(), "alpha");
         assert_eq!(difference(&before, &before.clone(), None), None);

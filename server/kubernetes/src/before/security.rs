@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_template_is_held_against_the_level_that_its_namespace_enforces() {
+    fn violations_depend_on_enforced_level() {
         let plain = json!({"containers": [{"name": "zookeeper"}]});
         assert_eq!(fields("privileged", plain.clone()), None);
         assert_eq!(fields("baseline", plain.clone()), Some(vec![]));
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn the_standards_of_an_earlier_version_are_not_judged() {
+    fn pinned_standard_version_is_not_checked() {
         let labels = BTreeMap::from([(LEVEL.to_owned(), "restricted".to_owned()), (VERSION.to_owned(), "v1.20".to_owned())]);
         assert_eq!(against(&labels, &PodSpec::default()), None);
     }

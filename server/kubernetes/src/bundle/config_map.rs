@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_earlier_script_becomes_this_one_and_this_one_stays() {
+    fn upgrade_script_replaces_only_old_lookups() {
         let (before, rest) = START.split_once("resolves() {\n").unwrap();
         let (_, after) = rest.split_once("\n}\n").unwrap();
         assert_eq!(mended(&format!("{before}{CREDULOUS}{after}")).as_deref(), Some(START));

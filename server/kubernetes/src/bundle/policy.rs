@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_reach_one_port_and_members_and_menagerie_what_they_need() {
+    fn policy_opens_only_the_ports_each_peer_needs() {
         let (ensemble, spec) = (EnsembleName::new("alpha", "prod", "zk-new"), spec());
         let names = Names { ensemble: &ensemble, spec: &spec };
         let member = json!(names.labels());

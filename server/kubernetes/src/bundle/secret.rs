@@ -37,13 +37,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_digest_is_the_one_that_zookeeper_makes() {
+    fn digest_matches_zookeeper() {
         // The example for `super:test` in the ZooKeeper Administrator's Guide.
         assert_eq!(digest("test"), "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
     }
 
     #[test]
-    fn two_passwords_differ_and_do_not_show_in_debug() {
+    fn passwords_are_random_and_hidden_from_debug() {
         let (one, other) = (draw(), draw());
         assert_ne!(one.expose_secret(), other.expose_secret());
         assert_eq!(one.expose_secret().len(), LENGTH);

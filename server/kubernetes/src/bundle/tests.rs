@@ -35,7 +35,7 @@ fn stateful_set() -> StatefulSet {
 }
 
 #[test]
-fn a_review_names_every_object_in_the_order_of_writing_and_shows_no_secret() {
+fn review_lists_objects_in_order_without_secrets() {
     let writes = writes(&name(), &spec(), &Site { makes_namespace: true, ..Site::default() });
     let objects: Vec<_> = writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(
@@ -56,7 +56,7 @@ fn a_review_names_every_object_in_the_order_of_writing_and_shows_no_secret() {
 }
 
 #[test]
-fn a_review_reads_as_yaml() {
+fn review_is_valid_yaml() {
     let writes = writes(&name(), &spec(), &Site::default());
     let text: Vec<_> = writes[4]
         .lines
@@ -71,7 +71,7 @@ fn a_review_reads_as_yaml() {
 }
 
 #[test]
-fn our_own_ensemble_is_recognised_as_ours() {
+fn bundle_is_recognised_as_managed_by_menagerie() {
     let mut set = stateful_set().pruned();
     set.metadata.uid = Some("u".into());
     set.metadata.resource_version = Some("1".into());
@@ -93,7 +93,7 @@ fn our_own_ensemble_is_recognised_as_ours() {
 }
 
 #[test]
-fn an_ensemble_of_every_bundle_so_far_is_ours() {
+fn all_released_bundle_versions_are_recognised() {
     let meta = |version: &str| {
         let mut meta = stateful_set().metadata;
         meta.annotations.as_mut().unwrap().insert(mark::BUNDLE.into(), version.into());
@@ -104,7 +104,7 @@ fn an_ensemble_of_every_bundle_so_far_is_ours() {
 }
 
 #[test]
-fn probes_start_no_process_and_ask_for_what_they_mean() {
+fn probes_use_the_tcp_ports_of_probes_java() {
     let container = stateful_set().spec.unwrap().template.spec.unwrap().containers.remove(0);
     let ports = container.ports.unwrap();
     let source = include_str!("Probes.java");
@@ -116,7 +116,7 @@ fn probes_start_no_process_and_ask_for_what_they_mean() {
 }
 
 #[test]
-fn whoever_reaches_a_member_cannot_copy_or_replace_its_data() {
+fn admin_snapshot_and_restore_are_disabled() {
     let settings = parts(&name(), &spec(), &Site::default())[0].value["data"]["zoo.cfg"].clone();
     for line in ["admin.snapshot.enabled=false", "admin.restore.enabled=false"] {
         assert!(settings.as_str().unwrap().lines().any(|set| set == line), "{line}");
@@ -124,7 +124,7 @@ fn whoever_reaches_a_member_cannot_copy_or_replace_its_data() {
 }
 
 #[test]
-fn a_network_policy_is_left_out_where_somebody_wished_that() {
+fn network_policy_can_be_omitted() {
     let kinds = |network_policy| {
         let parts = parts(&name(), &CreateSpec { network_policy, ..spec() }, &Site::default());
         parts.iter().filter(|part| part.resource.kind == "NetworkPolicy").count()
@@ -133,14 +133,14 @@ fn a_network_policy_is_left_out_where_somebody_wished_that() {
 }
 
 #[test]
-fn pods_get_the_digest_and_never_the_password() {
+fn pods_get_the_digest_but_not_the_password() {
     let text = serde_json::to_string(&stateful_set()).unwrap();
     assert!(text.contains(r#""key":"digest""#));
     assert!(!text.contains("password"));
 }
 
 #[test]
-fn selectors_pick_the_members() {
+fn selectors_match_member_labels() {
     let set = stateful_set();
     let labels = set.spec.unwrap().template.metadata.unwrap().labels.unwrap();
     for part in parts(&name(), &spec(), &Site::default()) {
@@ -152,7 +152,7 @@ fn selectors_pick_the_members() {
 }
 
 #[test]
-fn a_storage_class_is_named_only_where_one_was_chosen() {
+fn storage_class_is_set_only_if_chosen() {
     let class = |spec: &CreateSpec| {
         let part = parts(&name(), spec, &Site::default()).pop().unwrap();
         part.value.pointer("/spec/volumeClaimTemplates/0/spec/storageClassName").cloned()
@@ -162,7 +162,7 @@ fn a_storage_class_is_named_only_where_one_was_chosen() {
 }
 
 #[test]
-fn what_becomes_of_the_data_is_told_to_whoever_runs_the_ensemble() {
+fn volume_policy_is_set_for_each_driver() {
     let told = |spec: CreateSpec, path: &str| {
         parts(&name(), &spec, &Site::default()).iter().rev().find_map(|part| part.value.pointer(path).cloned())
     };
@@ -194,7 +194,7 @@ fn of_opensaola() -> CreateSpec {
 }
 
 #[test]
-fn a_middleware_names_everything_that_the_platform_would_guess() {
+fn middleware_sets_package_and_resources() {
     let part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
     let text = |path: &str| part.value.pointer(path).and_then(Value::as_str).unwrap_or_default();
     assert_eq!(text("/metadata/labels/middleware.cn~1packagename"), "zookeeper-1.3.1");
@@ -209,7 +209,7 @@ fn a_middleware_names_everything_that_the_platform_would_guess() {
 }
 
 #[test]
-fn a_middlewares_password_is_drawn_when_it_is_written_and_is_no_part_of_the_review() {
+fn middleware_password_is_not_in_the_review() {
     let password = |part: &Part| part.value.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap().to_owned();
     let mut part = parts(&name(), &of_opensaola(), &Site::default()).remove(0);
     let shown = password(&part);
@@ -220,7 +220,7 @@ fn a_middlewares_password_is_drawn_when_it_is_written_and_is_no_part_of_the_revi
 }
 
 #[test]
-fn what_was_wished_of_the_pods_stands_where_whoever_runs_it_reads_it() {
+fn pod_settings_are_applied_for_each_driver() {
     use menagerie_model::action::pod_template::{PodChange, PodKey};
     let set = |key, after: &str| PodChange { key, before: None, after: Some(after.to_owned()) };
     let pods = vec![
@@ -247,7 +247,7 @@ fn what_was_wished_of_the_pods_stands_where_whoever_runs_it_reads_it() {
 }
 
 #[test]
-fn a_field_that_the_schema_does_not_know_is_not_dropped_without_a_word() {
+fn apply_uses_strict_field_validation() {
     for dry_run in [true, false] {
         let params = apply::params(dry_run);
         assert!(matches!(params.field_validation, Some(kube::api::ValidationDirective::Strict)) && params.dry_run == dry_run, "{params:?}");
@@ -255,7 +255,7 @@ fn a_field_that_the_schema_does_not_know_is_not_dropped_without_a_word() {
 }
 
 #[test]
-fn a_member_that_pravegas_operator_removes_has_time_for_its_clients_and_then_for_its_vote() {
+fn pravega_grace_period_outlasts_stop_hook() {
     let object = |spec: &CreateSpec| parts(&name(), spec, &Site::default()).remove(0).value;
     let pravega = object(&CreateSpec { driver: DriverKind::Pravega, ..spec() });
     assert_eq!(pravega.pointer("/spec/pod/terminationGracePeriodSeconds"), Some(&json!(90)));

@@ -78,7 +78,7 @@ fn relabelled(yaml: &str, value: &str) -> Gathered {
 }
 
 #[test]
-fn a_hand_written_ensemble_is_recognised_with_its_evidence() {
+fn plain_stateful_set_is_recognised_with_evidence() {
     let seen = seen(&plain()).unwrap();
     assert_eq!(seen.name.to_string(), "alpha/prod/zk-a");
     assert_eq!(
@@ -91,7 +91,7 @@ fn a_hand_written_ensemble_is_recognised_with_its_evidence() {
 }
 
 #[test]
-fn with_on_delete_pods_of_an_older_template_wait_and_nothing_rolls_out() {
+fn on_delete_counts_outdated_pods_without_rollout() {
     let mut gathered = plain();
     let set = Arc::make_mut(&mut gathered.sets[0].stateful_set);
     let strategy = &mut set.spec.as_mut().unwrap().update_strategy.get_or_insert_default();
@@ -105,20 +105,20 @@ fn with_on_delete_pods_of_an_older_template_wait_and_nothing_rolls_out() {
 }
 
 #[test]
-fn programs_that_only_talk_to_zookeeper_are_not_taken_for_it() {
+fn zookeeper_clients_are_not_recognised() {
     assert_eq!(seen(&fixture(include_str!("../fixtures/broker.yaml"))), None);
     assert_eq!(seen(&fixture(include_str!("../fixtures/exporter.yaml"))), None);
 }
 
 #[test]
-fn the_label_decides_either_way() {
+fn label_overrides_recognition() {
     let broker = seen(&relabelled(include_str!("../fixtures/broker.yaml"), "true")).unwrap();
     assert_eq!(facts_of(&broker), ["label menagerie.dev/zookeeper=true", "port 2181"]);
     assert_eq!(seen(&relabelled(include_str!("../fixtures/plain.yaml"), "false")), None);
 }
 
 #[test]
-fn what_a_controller_owns_is_foreign_and_names_its_owner() {
+fn unknown_controller_makes_ensemble_foreign() {
     let seen = seen(&fixture(include_str!("../fixtures/owned.yaml"))).unwrap();
     assert_eq!(seen.driver, DriverKind::Foreign);
     let chain: Vec<_> = seen.chain.iter().map(|layer| (layer.kind.as_str(), layer.name.as_str(), layer.known)).collect();
@@ -129,7 +129,7 @@ fn what_a_controller_owns_is_foreign_and_names_its_owner() {
 }
 
 #[test]
-fn members_are_the_wanted_ordinals_with_pods_by_owner() {
+fn members_match_pods_by_ordinal_and_owner() {
     let seen = seen(&plain()).unwrap();
     let members: Vec<_> = seen.members.iter().map(|m| (m.myid, m.pod.as_str(), m.facts.as_ref().map(|f| f.uid.as_str()))).collect();
     assert_eq!(members, [(1, "zk-a-0", Some("pod-0")), (2, "zk-a-1", None), (3, "zk-a-2", Some("pod-2"))]);
@@ -138,7 +138,7 @@ fn members_are_the_wanted_ordinals_with_pods_by_owner() {
 }
 
 #[test]
-fn a_pod_beyond_the_wanted_ones_is_a_member_that_is_not_wanted() {
+fn surplus_pod_is_an_undesired_member() {
     let mut gathered = plain();
     Arc::make_mut(&mut gathered.sets[0].stateful_set).spec.as_mut().unwrap().replicas = Some(2);
     let seen = seen(&gathered).unwrap();
@@ -147,7 +147,7 @@ fn a_pod_beyond_the_wanted_ones_is_a_member_that_is_not_wanted() {
 }
 
 #[test]
-fn a_running_pod_tells_its_facts_and_no_reason() {
+fn running_pod_has_no_failure_reason() {
     let seen = seen(&plain()).unwrap();
     let facts = seen.members[0].facts.clone().unwrap();
     assert!(facts.ready && facts.reason.is_none() && !facts.terminating);
@@ -157,14 +157,14 @@ fn a_running_pod_tells_its_facts_and_no_reason() {
 }
 
 #[test]
-fn a_crashing_pod_tells_how_it_ended() {
+fn crashing_pod_reports_last_termination() {
     let facts = seen(&plain()).unwrap().members[2].facts.clone().unwrap();
     assert_eq!(facts.reason.as_deref(), Some("CrashLoopBackOff"));
     assert_eq!(facts.message.as_deref(), Some("Error, exit code 1: no space left on device"));
 }
 
 #[test]
-fn a_pod_that_nobody_schedules_or_mounts_for_tells_why() {
+fn pending_pod_reports_scheduling_or_mount_error() {
     let with = |status: serde_json::Value, events: Vec<KubeEvent>| {
         let mut gathered = plain();
         Arc::make_mut(&mut gathered.sets[0].pods[0]).status = serde_json::from_value(status).unwrap();
@@ -189,7 +189,7 @@ fn a_pod_that_nobody_schedules_or_mounts_for_tells_why() {
 }
 
 #[test]
-fn what_each_pod_asks_of_a_node_is_read_from_the_template() {
+fn pod_requirements_come_from_template() {
     let asks = seen(&plain()).unwrap().asks;
     let tolerations: Vec<String> = asks.tolerations.iter().map(ToString::to_string).collect();
     assert_eq!((asks.selector["disk"].as_str(), tolerations.join(", ").as_str()), ("ssd", "dedicated=zk:NoSchedule, *:NoExecute for 60s"));
@@ -202,7 +202,7 @@ fn spare(seen: &ObservedEnsemble) -> Vec<&str> {
 }
 
 #[test]
-fn a_spare_volume_tells_who_would_have_it_again_and_whether_an_earlier_ensemble_left_it() {
+fn spare_volume_reports_pod_and_origin() {
     let mut gathered = plain();
     let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(jiff::Timestamp::from_millisecond(ms).unwrap()));
     Arc::make_mut(&mut gathered.sets[0].stateful_set).metadata.creation_timestamp = at(2_000);
@@ -215,7 +215,7 @@ fn a_spare_volume_tells_who_would_have_it_again_and_whether_an_earlier_ensemble_
 }
 
 #[test]
-fn volumes_come_by_the_claims_names_and_leftovers_are_told() {
+fn volumes_are_matched_by_claim_name() {
     let seen = seen(&plain()).unwrap();
     let volume = |i: usize| seen.members[i].volume.as_ref().map(|v| (v.claim.as_str(), v.phase.as_str(), v.size.as_deref()));
     assert_eq!(volume(0), Some(("data-zk-a-0", "Bound", Some("2Gi"))));
@@ -225,19 +225,19 @@ fn volumes_come_by_the_claims_names_and_leftovers_are_told() {
 }
 
 #[test]
-fn clients_are_sent_to_the_service_with_an_address_and_its_own_port() {
+fn client_endpoint_prefers_cluster_ip_service() {
     let seen = seen(&plain()).unwrap();
     assert_eq!(seen.client_endpoint.as_deref(), Some("zk-a-clients.prod.svc:12181"));
     assert_eq!((seen.client_port, seen.admin_port), (2181, Some(8080)));
 }
 
 #[test]
-fn values_of_variables_that_may_be_secrets_do_not_stay_in_memory() {
+fn pruning_drops_secret_env_values() {
     assert!(!format!("{:?}", plain().sets[0].stateful_set).contains("hunter2"));
 }
 
 #[test]
-fn whoever_owns_it_is_named_also_where_the_reference_says_that_it_is_no_controller() {
+fn non_controller_owner_appears_in_chain() {
     let mut gathered = plain();
     let owner =
         serde_json::json!([{"apiVersion": "kafka.strimzi.io/v1beta2", "kind": "Kafka", "name": "reed", "uid": "k", "controller": false}]);
@@ -247,7 +247,7 @@ fn whoever_owns_it_is_named_also_where_the_reference_says_that_it_is_no_controll
 }
 
 #[test]
-fn a_broker_in_the_servers_pod_is_named_and_what_looks_after_the_pod_is_not() {
+fn colocated_containers_exclude_sidecars() {
     let mut gathered = plain();
     let pod = Arc::make_mut(&mut gathered.sets[0].stateful_set).spec.as_mut().unwrap().template.spec.as_mut().unwrap();
     for (name, image) in

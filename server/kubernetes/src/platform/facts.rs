@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_definition_belongs_to_whoever_wrote_its_versions() {
+    fn crd_belongs_to_manager_of_versions() {
         let meta: ObjectMeta = serde_json::from_value(json!({
             "labels": {"middleware.cn/packagename": "zookeeper-1"},
             "managedFields": [

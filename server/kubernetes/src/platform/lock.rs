@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn operators_wait_for_the_lock_holder_of_their_namespace() {
+    fn operators_wait_for_namespace_lock_holder() {
         let waiting = |pod: &str| {
             let mut operators = [("a", "zk"), ("a", "zk-ha"), ("b", "other")].map(|(namespace, name)| OperatorRow {
                 namespace: namespace.into(),

@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whose_ensembles_an_operator_runs_is_what_it_was_told() {
+    fn watched_namespaces_come_from_env() {
         let told =
             |env: Value| watches(&json!({"deployment": {"spec": {"template": {"spec": {"containers": [{"name": "x", "env": env}]}}}}}));
         assert_eq!(told(json!([{"name": "TZ", "value": "UTC"}, {"name": "WATCH_NAMESPACE", "value": "orders, shop"}])), ["orders", "shop"]);
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trouble_is_told_only_while_the_platform_has_it() {
+    fn failure_is_reported_only_while_unavailable() {
         let body = |state: &str| Body {
             spec: Value::Null,
             status: json!({"state": state, "conditions": [{"type": "Checked", "status": "True"}, {"type": "ApplyRBAC", "status": "False", "message": "no"}]}),

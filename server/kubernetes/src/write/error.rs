@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn the_answers_of_the_api_server_are_told_apart() {
+    fn status_codes_map_to_error_variants() {
         assert!(matches!(told(404, "not found"), WriteError::Gone { .. }));
         assert!(matches!(told(409, "the object has been modified"), WriteError::Conflict { .. }));
         assert!(matches!(told(403, "pods is forbidden"), WriteError::Refused { .. }));
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_field_that_another_manager_owns_is_named_with_its_manager() {
+    fn field_conflict_names_field_and_manager() {
         let cause = serde_json::json!({
             "reason": "FieldManagerConflict",
             "message": "conflict with \"argocd-controller\" using apps/v1",

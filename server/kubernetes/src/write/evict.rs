@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_refusal_is_told_with_the_budgets_own_figures() {
+    fn refusal_message_includes_budget_counts() {
         let cause = serde_json::json!({"reason": "DisruptionBudget", "message": "The disruption budget zk needs 2 healthy pods and has 2 currently"});
         let details: StatusDetails = serde_json::from_value(serde_json::json!({"causes": [cause]})).unwrap();
         let status = Status::failure("Cannot evict pod as it would violate the pod's disruption budget.", "TooManyRequests").with_code(429);

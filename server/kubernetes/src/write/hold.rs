@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_is_taken_renewed_and_left() {
+    fn lease_is_acquired_renewed_and_released() {
         let taken = held(Lease::default(), Some(by("a", 1_000)));
         assert_eq!((hand_of(&taken, "a"), hand_of(&taken, "")), (Hand::Ours, Hand::Others { holder: "a".into(), version: String::new() }));
         let renewed = held(taken.clone(), Some(by("a", 6_000))).spec.unwrap();

@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_patch_of_a_stateful_set_names_the_one_container_and_takes_the_other_strategy_away() {
+    fn stateful_set_patch_sets_image_and_on_delete() {
         let patch = of_stateful_set("zookeeper:3.9.4", "3.9.4", "7");
         assert_eq!(patch["spec"]["updateStrategy"], json!({"type": "OnDelete", "rollingUpdate": null}));
         assert_eq!(patch["spec"]["template"]["spec"]["containers"], json!([{"name": "zookeeper", "image": "zookeeper:3.9.4"}]));
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_already_is_known_by_image_and_strategy() {
+    fn written_check_requires_image_and_strategy() {
         let set = |image: &str, strategy: &str| -> StatefulSet {
             let containers = json!([{"name": "agent", "image": "agent:1"}, {"name": "zookeeper", "image": image}]);
             serde_json::from_value(json!({"spec": {
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn pravegas_operator_is_told_repository_and_tag() {
+    fn pravega_patch_sets_repository_and_tag() {
         let patch = of_pravega("registry:5000/zookeeper:3.9.4", "7");
         assert_eq!(patch["spec"], json!({"image": {"repository": "registry:5000/zookeeper", "tag": "3.9.4"}}));
         assert!(tells(&patch, "registry:5000/zookeeper:3.9.4") && !tells(&patch, "registry:5000/zookeeper:3.8.4"));

@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_operator_names_its_package_and_its_registry() {
+    fn new_operator_names_package_and_registry() {
         let made = object(None);
         assert_eq!(made["metadata"]["labels"]["middleware.cn/packagename"], "zookeeper-1");
         assert_eq!(made["metadata"]["labels"]["middleware.cn/definition"], made["spec"]["baseline"]);
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_watches_stands_at_the_container_of_the_baseline() {
+    fn watch_namespace_is_set_on_baseline_container() {
         let container = object(Some("orders"))["spec"]["deployment"]["spec"]["template"]["spec"]["containers"][0].clone();
         assert_eq!(container, json!({"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": "orders"}]}));
     }

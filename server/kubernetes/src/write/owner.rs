@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_patch_names_the_one_number_and_nothing_else() {
+    fn size_patch_contains_only_replicas() {
         let path = ["spec", "necessary", "replicas"].map(str::to_owned);
         assert_eq!(nested(&path, json!(5)), json!({"spec": {"necessary": {"replicas": 5}}}));
     }

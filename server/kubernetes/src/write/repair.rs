@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_keeps_the_operator_from_acting_is_put_right() {
+    fn clear_upgrade_resets_only_blocking_conditions() {
         let object: DynamicObject = serde_saphyr::from_str(include_str!("../fixtures/pravega/upgrade_failed.yaml")).unwrap();
         let conditions = object.data["status"]["conditions"].clone();
         assert!(hangs(&conditions));

@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_template_is_put_back_whole_and_only_over_the_version_that_was_seen() {
+    fn restore_patch_has_template_and_precondition() {
         let patch = written_back(kept("registry:5000/zookeeper:3.8.4", "256"), "7");
         assert_eq!(patch["spec"], kept("registry:5000/zookeeper:3.8.4", "256")["spec"]);
         assert_eq!(patch["metadata"], json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.8.4"}}));
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_different_is_told_by_its_field() {
+    fn diff_names_changed_field() {
         let (now, then) = (kept("zookeeper:9.9.9", "300"), kept("zookeeper:3.8.4", "300"));
         let of = |kept: &Value| kept.pointer("/spec/template").unwrap().clone();
         let lines = [
@@ -167,7 +167,7 @@ mod tests {
         assert_eq!(differences(Some(&of(&now)), &of(&then)), lines);
     }
     #[test]
-    fn that_a_hidden_value_differs_is_told_and_not_the_value() {
+    fn diff_hides_changed_secret_values() {
         let template = |password: &str| {
             let env = json!([{"name": "PASSWORD", "value": password}]);
             json!({"spec": {"containers": [{"name": "zookeeper", "env": env}]}})

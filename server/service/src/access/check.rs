@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_names_its_field() {
+    fn invalid_input_names_its_field() {
         assert_eq!(field(name(" ")), Field::Name);
         assert_eq!(field(kind("robot")), Field::Kind);
         assert_eq!(field(binding("root", "*")), Field::Role);
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_right_is_taken_without_blanks_around_it() {
+    fn valid_input_is_trimmed() {
         assert_eq!(name(" Mei Lin ").unwrap(), "Mei Lin");
         assert_eq!(binding("viewer", " alpha/orders ").unwrap().scope.to_string(), "alpha/orders");
         assert_eq!(days("365").unwrap(), 365);

@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_token_is_another_and_its_hint_gives_nothing_away() {
+    fn tokens_are_unique_with_a_short_hint() {
         let (one, two) = (token(), token());
         assert_ne!(one.secret, two.secret);
         assert_eq!((one.secret.len(), one.hint.len()), (47, 8));

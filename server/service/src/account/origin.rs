@@ -18,7 +18,7 @@ mod tests {
     use super::counted;
 
     #[test]
-    fn an_ipv6_network_counts_as_one_origin() {
+    fn ipv6_network_counts_as_one_origin() {
         assert_eq!(counted("2001:db8::1"), counted("2001:db8::ffff:2"));
         assert_ne!(counted("2001:db8::1"), counted("2001:db8:0:1::1"));
         assert_eq!(counted("::ffff:203.0.113.9"), "203.0.113.9");

@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn only_the_own_password_matches() {
+    async fn only_the_correct_password_matches() {
         let passwords = Passwords::default();
         let hash = passwords.hash("right".into()).await.unwrap();
         assert!(hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"));
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nobodys_password_matches_nobody() {
+    async fn missing_hash_never_matches() {
         assert!(!Passwords::default().matches(None, "nobody".into()).await.unwrap());
     }
 

@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_file_gives_its_znodes_however_it_arrives_and_a_cut_or_altered_one_an_error() {
+    async fn reader_accepts_any_chunking_but_not_corruption() {
         let record = |data: Vec<u8>| Record::new(ZnodePath::parse("/\"ü").unwrap(), data, Some(true), vec!["ip:::1:r".parse().unwrap()]);
         let records = [Vec::new(), vec![0xff; 600_000], b"two\nlines".to_vec()].map(record);
         let mut file = GzEncoder::new(Vec::new(), Compression::fast());

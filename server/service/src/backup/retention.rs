@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn unchecked_backup_does_not_replace_the_last_complete_one() {
+    fn unchecked_backup_does_not_displace_complete_one() {
         let at = Timestamp::from_ms;
         let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::begun(at(ms)) };
         let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
@@ -72,24 +72,24 @@ mod tests {
     }
 
     #[test]
-    fn steady_or_slowly_shrinking_ensemble_keeps_the_newest() {
+    fn gradual_change_retains_only_newest_backups() {
         assert_eq!(left_after(&sizes(&[100, 90, 70, 50, 40, 30])), [4, 5]);
         assert_eq!(left_after(&sizes(&[1, 1, 1, 1])), [2, 3]);
     }
 
     #[test]
-    fn last_backup_before_a_drop_stays_also_after_the_ensemble_grew_again() {
+    fn backup_before_drop_is_retained_after_regrowth() {
         assert_eq!(left_after(&sizes(&[100, 100, 1, 1, 1, 1])), [1, 4, 5]);
         assert_eq!(left_after(&sizes(&[100, 1, 200, 200, 200])), [0, 3, 4]);
     }
 
     #[test]
-    fn repeated_drops_keep_a_limited_number_with_the_largest() {
+    fn repeated_drops_retain_newest_and_largest() {
         assert_eq!(left_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])), [0, 6, 8, 10, 11]);
     }
 
     #[test]
-    fn last_complete_backup_stays_also_after_a_complete_empty_one() {
+    fn last_complete_backup_outlives_empty_ones() {
         let incomplete = [(50, 0), (50, 0), (50, 1), (50, 1), (50, 1)];
         assert_eq!(left_after(&incomplete), [1, 3, 4]);
         assert_eq!(left_after(&[&incomplete[..], &[(1, 0), (1, 0)]].concat()), [1, 4, 5, 6]);

@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn requests_share_fetches_and_none_gets_an_older_answer_than_it_allows() {
+    async fn requests_share_a_fetch_within_max_age() {
         let (shared, name, fetches) = (Shared::default(), EnsembleName::new("a", "b", "c"), AtomicU32::new(0));
         let get = |max_age| shared.get(&name, max_age, async { fetches.fetch_add(1, Ordering::SeqCst) + 1 });
         assert!(join_all((0..50).map(|_| get(KEPT))).await.iter().all(|answer| **answer == 1));

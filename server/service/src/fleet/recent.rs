@@ -96,19 +96,19 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_stands_for_others_with_the_same_rights_while_only_counters_move() {
+    fn response_is_reused_within_ttl() {
         assert!(!is_made(vec![Scope::Everything], ground(7, STANDS_MS - 1)));
         assert!(is_made(vec![Scope::Everything], ground(7, STANDS_MS)));
     }
 
     #[test]
-    fn a_change_makes_it_anew_at_once_and_so_do_operations_that_are_read_again() {
+    fn new_revision_or_operations_invalidate_response() {
         assert!(is_made(vec![Scope::Everything], ground(8, 1)));
         assert!(is_made(vec![Scope::Everything], Ground { open: Some(Arc::default()), ..ground(7, 1) }));
     }
 
     #[test]
-    fn nobody_gets_the_answer_of_somebody_with_other_rights() {
+    fn response_is_not_shared_across_scopes() {
         assert!(is_made(vec![Scope::Cluster("alpha".into())], ground(7, 1)));
         assert!(is_made(vec![], ground(7, 1)));
     }

@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reason_is_needed_and_kept_whole() {
+    fn reason_is_required_and_never_truncated() {
         assert_eq!(checked("  CHG-1: new CA  ").unwrap(), "CHG-1: new CA");
         assert_eq!(checked(&"ü".repeat(500)).unwrap().chars().count(), 500);
         assert_eq!(fault(" \n"), AppError::Invalid { field: Field::Reason, fault: FieldFault::Missing });

@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_there_no_more_stays_and_is_called_collected_only_where_all_are_seen() {
+    fn merge_marks_collected_only_if_list_is_complete() {
         let kept = KeptActions::default();
         kept.set("alpha", vec![action("b", 2), action("a", 1)]);
         let joined = |are_all| {

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn templates_that_can_be_read_are_left_alone() {
+    fn valid_templates_pass() {
         for text in [
             "",
             "no template } at all }}",
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_closed_is_told() {
+    fn unbalanced_templates_are_reported() {
         let stray = |word: &str| Some(TemplateFault::Stray { word: word.into() });
         let no_end = |word: &str| Some(TemplateFault::NoEnd { word: word.into() });
         assert_eq!(fault("a {{ .x"), Some(TemplateFault::Open { text: " .x".into() }));

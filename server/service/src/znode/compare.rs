@@ -234,7 +234,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_in_the_order_of_a_walk() {
+    fn paths_sort_in_walk_order() {
         let mut paths = ["a-b", "b", "a/c", "", "a", "a/b/c"];
         paths.sort_by(|one, other| in_order(one, other));
         assert_eq!(paths, ["", "a", "a/b/c", "a/c", "a-b", "b"]);

@@ -58,18 +58,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn members_stand_on_lines_of_their_own_in_their_order() {
+    fn indents_members_in_original_order() {
         let text = r#"{"z":1,"a":[true,{}],"s":"x, {y} \" :"}"#;
         assert_eq!(json(text), "{\n  \"z\": 1,\n  \"a\": [\n    true,\n    {}\n  ],\n  \"s\": \"x, {y} \\\" :\"\n}");
     }
 
     #[test]
-    fn numbers_keep_every_digit_and_doubles_stay() {
+    fn preserves_digits_and_duplicate_keys() {
         assert_eq!(json(r#"{ "a" : 12345678901234567890.10 , "a" : 1e400 }"#), "{\n  \"a\": 12345678901234567890.10,\n  \"a\": 1e400\n}");
     }
 
     #[test]
-    fn a_megabyte_of_brackets_stays_small() {
+    fn deep_nesting_gives_bounded_output() {
         assert!(json(&"[".repeat(1_000_000)).len() < 45_000_000);
     }
 }

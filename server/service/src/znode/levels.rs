@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn pages_follow_each_other_and_the_last_is_shorter() {
+    fn offset_selects_page() {
         let names = names();
         assert_eq!(asked(&names, "", ""), (Some("n-00000".into()), 200, 20_000, 0));
         assert_eq!(asked(&names, "200", ""), (Some("n-00200".into()), 200, 20_000, 200));
@@ -156,14 +156,14 @@ mod tests {
     }
 
     #[test]
-    fn a_prefix_counts_only_its_own() {
+    fn prefix_filters_names_and_total() {
         let names = names();
         assert_eq!(asked(&names, "", "n-1234"), (Some("n-12340".into()), 10, 10, 0));
         assert_eq!(asked(&names, "", "zz"), (None, 0, 0, 0));
     }
 
     #[test]
-    fn an_offset_that_is_junk_or_beyond_the_end_is_the_first_page() {
+    fn invalid_offset_selects_first_page() {
         let names = names();
         for junk in ["-1", "many", "99999999", "99999999999999999999999"] {
             assert_eq!(asked(&names, junk, "").3, 0, "{junk}");
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn above_what_may_be_read_only_the_way_there_is_shown() {
+    fn traversal_level_lists_only_readable_branches() {
         let path = |text: &str| ZnodePath::parse(text).unwrap();
         let reach = ["/app/a", "/app/b/c", "/config"].map(path);
         let names = |at: &str| passage(&path(at), &reach).children.into_iter().map(|child| child.name).collect::<Vec<_>>();
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn levels_above_show_the_page_with_the_child_on_the_way() {
+    fn ancestor_level_shows_page_containing_child() {
         let names = names();
         let shown = Shown::around(&names, "n-15007");
         assert_eq!((shown.offset, shown.names.contains(&"n-15007".to_owned())), (15_000, true));

@@ -67,21 +67,21 @@ mod tests {
     }
 
     #[test]
-    fn data_is_opened_however_it_was_packed() {
+    fn decompresses_every_format() {
         for (packing, bytes) in packed(br#"{"a":1}"#) {
             assert_eq!(opened(&bytes), Some((packing, br#"{"a":1}"#.to_vec())));
         }
     }
 
     #[test]
-    fn a_few_bytes_never_become_gigabytes() {
+    fn rejects_decompression_bomb() {
         for (packing, bytes) in packed(&vec![0; 30_000_000]) {
             assert_eq!(opened(&bytes).map(|(_, inside)| inside.len() as u64), None, "{packing:?}");
         }
     }
 
     #[test]
-    fn what_only_begins_like_packed_data_is_shown_as_it_is() {
+    fn rejects_invalid_data_after_magic_bytes() {
         for bytes in [&b""[..], b"x\x9cno zlib", b"\x1f\x8bno gzip", b"\x28\xb5\x2f\xfdno", b"\x04\x22\x4d\x18no", b"xylophone", b"{}"] {
             assert_eq!(opened(bytes), None, "{bytes:?}");
         }

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lowest_number_is_first_whatever_stands_before_it() {
+    fn orders_by_sequence_number_not_prefix() {
         let curator = ["_c_1f-latch-0000000012", "_c_9a-latch-0000000003"];
         assert_eq!(ordered(&curator), Some((QueueKind::Election, vec![curator[1].into(), curator[0].into()])));
         assert_eq!(ordered(&["f00d__lock__0000000000"]).unwrap().0, QueueKind::Lock);
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_queue_is_taken_for_none() {
+    fn other_children_are_not_a_queue() {
         let others: [&[&str]; 6] = [
             &[],
             &["orders"],

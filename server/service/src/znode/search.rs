@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_is_found_in_capitals_or_not_and_is_no_pattern() {
+    fn search_is_literal_and_case_insensitive() {
         assert_eq!(found("ORDERS.v3", br#"{"topic":"orders.v3"}"#), Some([r#"{"topic":""#.into(), "orders.v3".into(), r#""}"#.into()]));
         assert_eq!(found("orders.v3", b"orders-v3"), None);
         assert_eq!(found("größe", "Die GRÖSSE, die Größe".as_bytes()).unwrap()[1], "Größe");
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn around_a_hit_stands_a_line_whatever_the_bytes_are() {
+    fn excerpt_of_binary_data_is_one_line() {
         let data = [&[0xff; 200][..], b"needle", &"ü\n".repeat(200).into_bytes()].concat();
         let [before, hit, after] = found("needle", &data).unwrap();
         assert_eq!((before.chars().count(), hit.as_str(), after.chars().count()), (AROUND, "needle", AROUND));

@@ -28,7 +28,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_can_be_decoded_is_and_its_bytes_are_a_click_away() {
+    fn known_format_is_decoded_by_default() {
         let counter = 7_u64.to_be_bytes();
         let view = of("/counter", &counter, "");
         assert_eq!((view.format, view.form, view.text.as_str()), (Some(DataFormat::Number), DataForm::Decoded, "7\n"));
@@ -37,14 +37,14 @@ mod tests {
     }
 
     #[test]
-    fn a_form_that_is_asked_for_in_vain_is_never_replaced_by_the_decoded_one() {
+    fn unavailable_form_never_falls_back_to_decoded() {
         assert_eq!(of("/counter", &7_u64.to_be_bytes(), "json").form, DataForm::Hex);
         assert_eq!(of("/time", b"1700000000000", "json").form, DataForm::Text);
         assert_eq!(of("/config", b"{}", "decoded").form, DataForm::Json);
     }
 
     #[test]
-    fn json_and_properties_open_as_they_are_and_are_decoded_on_request() {
+    fn json_and_properties_are_decoded_only_on_request() {
         let controller = &include_bytes!("../../../zookeeper/src/decoded/fixtures/kafka-controller.json")[..];
         for (path, bytes, form) in [("/controller", controller, DataForm::Json), ("/a.properties", b"a=1", DataForm::Text)] {
             let view = of(path, bytes, "");
@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn packed_data_is_decoded_inside() {
+    fn compressed_data_is_decoded() {
         let mut packed = Vec::new();
         let mut encoder = snap::write::FrameEncoder::new(&mut packed);
         std::io::Write::write_all(&mut encoder, b"1700000000000").unwrap();

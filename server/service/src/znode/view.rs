@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_right_form_is_chosen() {
+    fn default_form_matches_data() {
         assert_eq!(of(br#"{"host":"a"}"#, "").form, DataForm::Json);
         assert_eq!(of(b"127.0.0.1:9092", "").form, DataForm::Text);
         assert_eq!(of(b"42", "").form, DataForm::Text);
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn packed_data_is_shown_by_what_is_inside_and_its_bytes_are_a_click_away() {
+    fn compressed_data_is_shown_decompressed_or_raw() {
         let packed = snappy(br#"{"a":1}"#);
         let view = of(&packed, "");
         assert_eq!((view.form, view.packing, view.text.as_str()), (DataForm::Json, Some((Packing::Snappy, 7)), "{\n  \"a\": 1\n}"));
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_form_that_the_data_has_not_falls_back_to_one_that_it_has() {
+    fn unavailable_form_falls_back() {
         let view = of(b"not json", "json");
         assert_eq!((view.form, view.forms), (DataForm::Text, vec![DataForm::Text, DataForm::Hex]));
         assert_eq!(of(br#"{"a":1}"#, "hex").form, DataForm::Hex);
@@ -147,20 +147,20 @@ mod tests {
     }
 
     #[test]
-    fn a_megabyte_of_binary_is_cut_and_its_size_told() {
+    fn large_binary_is_truncated_with_full_size() {
         let view = of(&vec![0xff; 1_000_000], "");
         assert_eq!((view.form, view.bytes, view.shown_bytes), (DataForm::Hex, 1_000_000, SHOWN_HEX as u64));
         assert!(view.text.len() < 64 * 1024);
     }
 
     #[test]
-    fn long_text_is_cut_between_two_characters() {
+    fn long_text_is_truncated_at_char_boundary() {
         let view = of("ü".repeat(50_000).as_bytes(), "");
         assert!(view.shown_bytes <= SHOWN_TEXT as u64 && view.text.ends_with('ü'));
     }
 
     #[test]
-    fn long_json_is_cut_and_still_called_json() {
+    fn truncated_json_is_still_shown_as_json() {
         let long = format!("[{}]", vec!["12345"; 40_000].join(","));
         let view = of(long.as_bytes(), "");
         assert_eq!((view.form, view.shown_bytes), (DataForm::Json, SHOWN_TEXT as u64));

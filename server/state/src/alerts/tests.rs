@@ -56,7 +56,7 @@ fn said(alerts: &[Alert]) -> String {
 }
 
 #[test]
-fn one_trouble_is_told_once_by_its_worst_rule_and_its_end_once() {
+fn incident_notifies_once_with_worst_rule() {
     let (mut night, whole, hurt, lost) = (Night::default(), three().status(), three().down(3).status(), three().down(3).down(1).status());
     assert_eq!(night.told(50, &hurt), "", "a short outage must not alert");
     assert_eq!(night.told(1, &whole) + &night.told(60, &hurt), "");
@@ -76,7 +76,7 @@ fn one_trouble_is_told_once_by_its_worst_rule_and_its_end_once() {
 }
 
 #[test]
-fn a_cause_that_is_found_later_is_shown_and_not_sent_anew() {
+fn later_cause_updates_evidence_without_resending() {
     let (mut night, hurt) = (Night::default(), three().down(3).status());
     assert_eq!(night.told(61, &hurt), "+at_risk");
     for member in &hurt.members {
@@ -87,7 +87,7 @@ fn a_cause_that_is_found_later_is_shown_and_not_sent_anew() {
 }
 
 #[test]
-fn a_verdict_that_wavers_is_one_trouble_and_a_planned_one_is_none() {
+fn flapping_alerts_once_and_maintenance_never() {
     let (mut night, hurt, lost) = (Night::default(), three().down(3).status(), three().down(3).down(1).status());
     assert_eq!(night.told(3_600, &EnsembleStatus { underway: Some(Underway::Restarting), ..hurt.clone() }), "");
     let told: String = (0..20).map(|_| night.told(10, &lost) + &night.told(3, &hurt)).collect();
@@ -95,7 +95,7 @@ fn a_verdict_that_wavers_is_one_trouble_and_a_planned_one_is_none() {
 }
 
 #[test]
-fn a_number_around_its_limit_fires_once_and_ends_only_well_below_it() {
+fn gauge_alert_resolves_only_well_below_limit() {
     let (mut night, waiting) = (Night::default(), |requests| three().srvr(2, |srvr| srvr.outstanding = requests).status());
     assert_eq!(night.told(600, &waiting(10)), "");
     assert_eq!(night.told(61, &waiting(11)), "+outstanding_requests");
@@ -104,7 +104,7 @@ fn a_number_around_its_limit_fires_once_and_ends_only_well_below_it() {
 }
 
 #[test]
-fn what_is_unknown_is_not_called_resolved_and_a_cluster_speaks_for_its_ensembles() {
+fn cluster_alert_inhibits_unreachable_ensemble_alert() {
     let unknown = three().unreachable(1).unreachable(2).unreachable(3).status();
     let mut night = Night { is_cut_off: true, ..Night::default() };
     assert_eq!(night.told(61, &three().down(3).status()), "+at_risk");
@@ -123,7 +123,7 @@ fn what_is_unknown_is_not_called_resolved_and_a_cluster_speaks_for_its_ensembles
 }
 
 #[test]
-fn a_clock_that_jumps_neither_fires_nor_delays_an_alert() {
+fn clock_jump_neither_fires_nor_delays_alert() {
     let (mut night, hurt) = (Night::default(), three().down(3).status());
     night.pass(30, &hurt);
     night.jump_ms = HOUR;
@@ -133,7 +133,7 @@ fn a_clock_that_jumps_neither_fires_nor_delays_an_alert() {
 }
 
 #[test]
-fn the_narrowest_threshold_decides_and_a_rule_that_is_off_speaks_for_no_other() {
+fn narrowest_threshold_wins_and_disabled_rule_is_ignored() {
     let set = |on: &str, labels: &str, rule, for_s, is_off| {
         let (on, labels) = (on.parse().unwrap(), labels.parse().unwrap());
         Threshold { id: String::new(), on, labels, rule, set: InForce { limit: None, for_s, is_off }, by: "mei".into() }
@@ -151,7 +151,7 @@ fn the_narrowest_threshold_decides_and_a_rule_that_is_off_speaks_for_no_other() 
 }
 
 #[test]
-fn a_receiver_hears_what_is_so_once_it_may_and_the_end_of_what_may_have_reached_it() {
+fn resolution_goes_only_to_possibly_notified_receivers() {
     let (mut night, whole, hurt) = (Night::default(), three().status(), three().down(3).status());
     night.pass(61, &hurt);
     assert_eq!(said(&night.tracker.due("muted", |_| false, |_| true)) + &said(&night.tracker.due("asleep", |_| true, |_| false)), "");

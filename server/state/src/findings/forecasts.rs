@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn a_forecast_begins_at_its_limit_and_changes_no_verdict() {
+    fn forecast_starts_at_limit_without_changing_health() {
         let filling = |free| Usage { filling: Some(Filling { free, per_day: 100 }), ..Usage::default() };
         let near = |step: u32, now: Timestamp| Survey {
             clock_offset_s: Some(-5 - step.cast_signed()),
@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_of_one_day_is_named_only_once_its_renewal_is_overdue() {
+    fn short_lived_certificate_warns_only_when_overdue() {
         let with = |hours: i64| {
             found(|now| {
                 let until = now.plus_ms(hours * HOUR);

@@ -20,14 +20,14 @@ fn asked(change: impl FnOnce(&mut FleetQuery)) -> FleetQuery {
 }
 
 #[test]
-fn without_a_wish_the_worst_comes_first_and_equals_by_name() {
+fn default_order_is_worst_first_then_by_name() {
     let page = shown(vec![status("b"), status("a"), status("c").health(Health::NoQuorum)], FleetQuery::default());
     assert_eq!(names(&page), ["c", "a", "b"]);
     assert_eq!((page.tally.all, page.tally.of(Health::NoQuorum), page.tally.of(Health::Serves)), (3, 1, 2));
 }
 
 #[test]
-fn a_row_that_needs_attention_says_its_two_worst_facts_in_each_language() {
+fn unhealthy_row_shows_two_worst_findings_per_language() {
     let findings = vec![Finding::NoLeader, Finding::SingleMember, Finding::MemberLags { myid: 2, behind: 7 }, Finding::NoLeader];
     let why = |health| {
         let troubled = EnsembleStatus { findings: findings.clone(), ..status("a").health(health).status() };
@@ -41,7 +41,7 @@ fn a_row_that_needs_attention_says_its_two_worst_facts_in_each_language() {
 }
 
 #[test]
-fn a_search_finds_names_namespaces_pods_and_nodes_and_wants_every_word() {
+fn search_needs_all_terms_in_name_namespace_pod_or_node() {
     let all = || vec![status("orders"), status("search").namespace("shop").on_node("worker-7")];
     for (q, found) in [
         ("ORD", vec!["orders"]),
@@ -55,7 +55,7 @@ fn a_search_finds_names_namespaces_pods_and_nodes_and_wants_every_word() {
 }
 
 #[test]
-fn filters_count_down_the_rows_but_never_the_tally() {
+fn filters_narrow_rows_but_not_totals() {
     let page =
         shown(vec![status("a").cluster("beta"), status("b").version("3.7.2"), status("c")], asked(|query| query.version = "3.7.2".into()));
     assert_eq!(names(&page), ["b"]);
@@ -64,7 +64,7 @@ fn filters_count_down_the_rows_but_never_the_tally() {
 }
 
 #[test]
-fn junk_in_the_url_filters_nothing_and_shows_the_first_page() {
+fn invalid_query_values_are_ignored() {
     let junk = FleetQuery {
         health: "purple".into(),
         driver: "bus".into(),
@@ -80,7 +80,7 @@ fn junk_in_the_url_filters_nothing_and_shows_the_first_page() {
 }
 
 #[test]
-fn what_is_not_known_comes_last_in_both_directions() {
+fn unknown_values_sort_last_in_both_directions() {
     let all = || vec![status("none").znodes(None), status("few").znodes(Some(5)), status("many").znodes(Some(500))];
     for (dir, order) in [("", ["many", "few", "none"]), ("desc", ["many", "few", "none"]), ("asc", ["few", "many", "none"])] {
         let query = asked(|query| (query.sort, query.dir) = ("znodes".into(), dir.into()));
@@ -89,7 +89,7 @@ fn what_is_not_known_comes_last_in_both_directions() {
 }
 
 #[test]
-fn a_thousand_ensembles_come_a_hundred_to_a_page_and_the_last_page_stands_for_all_beyond() {
+fn pagination_has_100_rows_and_clamps_to_last_page() {
     let all = || (0..1010).map(|n| status(&format!("zk-{n:04}"))).collect::<Vec<_>>();
     let second = shown(all(), asked(|query| query.page = "2".into()));
     assert_eq!((second.rows.len(), second.matched, names(&second)[0]), (100, 1010, "zk-0100"));
@@ -98,7 +98,7 @@ fn a_thousand_ensembles_come_a_hundred_to_a_page_and_the_last_page_stands_for_al
 }
 
 #[test]
-fn a_search_without_a_match_names_the_nearest_and_nothing_far_away() {
+fn search_without_match_suggests_only_similar_name() {
     let near = shown(vec![status("zk-orders"), status("zk-search")], asked(|query| query.q = "zk-oders".into()));
     assert_eq!(near.nearest.map(|name| name.name), Some("zk-orders".into()));
     let far = shown(vec![status("zk-orders")], asked(|query| query.q = "qqqqqq".into()));
@@ -106,27 +106,27 @@ fn a_search_without_a_match_names_the_nearest_and_nothing_far_away() {
 }
 
 #[test]
-fn versions_sort_as_numbers_with_the_newest_first() {
+fn versions_sort_numerically_newest_first() {
     let query = asked(|query| query.sort = "version".into());
     let page = shown(vec![status("old").version("3.4.14"), status("new").version("3.10.0"), status("mid").version("3.9.4")], query);
     assert_eq!(names(&page), ["new", "mid", "old"]);
 }
 
 #[test]
-fn losses_are_only_claimed_where_somebody_knows() {
+fn fault_tolerance_is_absent_when_health_is_unknown() {
     let page = shown(vec![status("a").health(Health::Unknown), status("b")], FleetQuery::default());
     assert_eq!(page.rows.iter().map(|row| row.survives).collect::<Vec<_>>(), [None, Some(1)]);
 }
 
 #[test]
-fn without_postgres_the_operations_are_unknown_and_the_rest_stands() {
+fn page_without_postgres_marks_operations_unknown() {
     let page = page(&[Arc::new(status("a").status())], &FleetQuery::default(), None, vec![], Timestamp::from_ms(0));
     assert!(page.operations_unknown);
     assert_eq!(page.rows.len(), 1);
 }
 
 #[test]
-fn what_is_done_on_purpose_is_counted_as_changing_and_under_no_alarm() {
+fn maintenance_counts_as_changing_not_unhealthy() {
     let all = || {
         vec![status("lost").health(Health::NoQuorum), status("new").health(Health::NoQuorum).underway(Underway::Creating), status("well")]
     };

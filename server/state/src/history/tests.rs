@@ -19,7 +19,7 @@ fn three() -> Example {
 }
 
 #[test]
-fn a_state_is_kept_when_more_than_a_counter_differs_and_in_order_whatever_the_clock_does() {
+fn recorder_ignores_counters_and_keeps_states_in_order() {
     let mut recorder = Recorder::after(None);
     let mut look = |example: Example, ms| recorder.new_state(&example.status(), &example.observed(), NOON.plus_ms(ms));
     let whole = look(three(), 0).unwrap();
@@ -39,7 +39,7 @@ fn a_state_is_kept_when_more_than_a_counter_differs_and_in_order_whatever_the_cl
 }
 
 #[test]
-fn a_setting_has_changed_only_where_both_values_are_known() {
+fn setting_event_requires_both_values() {
     let mut recorder = Recorder::after(None);
     let mut look = |tick_time| {
         let mut status = three().status();
@@ -53,7 +53,7 @@ fn a_setting_has_changed_only_where_both_values_are_known() {
 }
 
 #[test]
-fn latency_is_that_of_the_interval_and_what_is_unknown_is_a_gap() {
+fn sampler_records_interval_latency_with_gaps() {
     let (mut sampler, mut status) = (Sampler::default(), three().down(3).status());
     let mut memory = ProbeMemory::default();
     for (point, (count, ms)) in [(1_000, 90_000), (1_100, 90_050), (1_100, 90_050), (5, 5), (6, 45)].into_iter().enumerate() {
@@ -69,7 +69,7 @@ fn latency_is_that_of_the_interval_and_what_is_unknown_is_a_gap() {
 }
 
 #[test]
-fn what_was_done_comes_before_what_followed() {
+fn suspects_rank_actions_before_consequences() {
     let ago = |minutes: i64| NOON.plus_ms(-minutes * MINUTE);
     let mut numbers = Series::new(ago(60), HOUR, MINUTE);
     for (metric, minutes, value) in [(Metric::Fsync, 30, 20), (Metric::Fsync, 3, 2_000), (Metric::Latency, 30, 1), (Metric::Latency, 3, 9)]

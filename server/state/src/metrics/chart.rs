@@ -100,7 +100,7 @@ fn dashboard() -> String {
 }
 
 #[test]
-fn the_charts_rules_and_dashboard_are_made_from_the_rules() {
+fn chart_rules_and_dashboard_are_up_to_date() {
     let is_stale = |(name, text): &(&str, String)| {
         let path = format!("{}/../../deploy/chart/files/{name}", env!("CARGO_MANIFEST_DIR"));
         let differs = std::fs::read_to_string(&path).ok().as_ref() != Some(text);

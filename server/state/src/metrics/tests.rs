@@ -93,12 +93,12 @@ fn documented() -> BTreeMap<String, (String, String)> {
 }
 
 #[test]
-fn every_exported_name_is_documented_with_its_kind_and_labels_and_no_other() {
+fn exported_metrics_match_documentation() {
     assert_eq!(exported(&busy().exposition(&snapshot(), AT)), documented());
 }
 
 #[test]
-fn an_ensemble_has_one_verdict_and_one_that_is_gone_has_none() {
+fn stale_verdict_series_are_removed() {
     let metrics = busy();
     let mut now = snapshot();
     let row = r#"menagerie_ensemble_verdict{cluster="alpha",namespace="prod",ensemble="orders",health="at_risk"} 1"#;
@@ -113,13 +113,13 @@ fn an_ensemble_has_one_verdict_and_one_that_is_gone_has_none() {
 }
 
 #[test]
-fn without_postgres_open_operations_are_not_known_rather_than_none() {
+fn open_operations_are_omitted_without_postgres() {
     let text = busy().exposition(&Snapshot { open_operations: None, ..snapshot() }, AT);
     assert!(!text.contains("menagerie_operations_open") && text.contains("menagerie_can_record 0"));
 }
 
 #[test]
-fn a_method_that_somebody_made_up_is_no_label() {
+fn unknown_http_method_is_labelled_other() {
     let metrics = busy();
     metrics.request("BREW", "(none)", 405, Duration::ZERO);
     let text = metrics.exposition(&snapshot(), AT);
@@ -127,7 +127,7 @@ fn a_method_that_somebody_made_up_is_no_label() {
 }
 
 #[test]
-fn a_stream_counts_until_it_is_dropped() {
+fn stream_counts_as_open_until_dropped() {
     let metrics = busy();
     let stream = metrics.stream("page");
     assert!(metrics.exposition(&snapshot(), AT).contains(r#"menagerie_streams_open{door="page"} 1"#));
@@ -136,7 +136,7 @@ fn a_stream_counts_until_it_is_dropped() {
 }
 
 #[test]
-fn numbers_of_members_are_in_base_units_and_what_is_unknown_is_absent() {
+fn member_gauges_use_base_units_and_omit_unknowns() {
     let text = busy().exposition(&snapshot(), AT);
     let values = |name: &str| -> Vec<&str> {
         text.lines().filter_map(|line| line.strip_prefix("menagerie_member_")?.strip_prefix(name)?.rsplit(' ').next()).collect()

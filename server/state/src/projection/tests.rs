@@ -21,7 +21,7 @@ fn states(example: &Example) -> Vec<MemberState> {
 }
 
 #[test]
-fn the_verdict_follows_the_arithmetic_of_the_quorum() {
+fn health_follows_quorum_arithmetic() {
     let cases: Vec<(&str, Example, Health, Option<u16>)> = vec![
         ("three of three serve", three(), Health::Serves, Some(1)),
         ("two of three", three().down(3), Health::AtRisk, Some(0)),
@@ -46,7 +46,7 @@ fn the_verdict_follows_the_arithmetic_of_the_quorum() {
 }
 
 #[test]
-fn what_rests_on_purpose_is_not_called_lost() {
+fn stopped_ensemble_is_not_reported_as_no_quorum() {
     let rests = three().stopped().down(1).down(2).down(3).status();
     assert_eq!((rests.health, rests.quorum.voters), (Health::Stopped, 3));
     assert_eq!(rests.findings, [Finding::Stopped { members: 3, since: None, by: Some("mei".into()) }]);
@@ -57,7 +57,7 @@ fn what_rests_on_purpose_is_not_called_lost() {
 }
 
 #[test]
-fn a_ready_pod_that_answers_nothing_does_not_serve() {
+fn ready_pod_refusing_connections_is_down() {
     let status = three().refusing(3).status();
     assert_eq!(status.members[2].state, MemberState::Down);
     assert!(status.members[2].facts.as_ref().unwrap().ready);
@@ -65,34 +65,34 @@ fn a_ready_pod_that_answers_nothing_does_not_serve() {
 }
 
 #[test]
-fn the_voting_view_counts_and_not_what_kubernetes_wants() {
+fn voting_view_overrides_replica_count() {
     let joining = ensemble("orders").voters(4).leader(2).voting_view(&[1, 2, 3]).status();
     assert_eq!((joining.quorum.voters, joining.strip.observers.len(), joining.health), (3, 1, Health::Degraded));
     assert_eq!(joining.findings, [Finding::NotInVotingView { myid: 4, pod: "orders-3".into() }]);
 }
 
 #[test]
-fn a_voter_whose_pod_was_taken_away_still_counts() {
+fn voter_without_pod_still_counts() {
     let status = ensemble("orders").voters(2).leader(2).voting_view(&[1, 2, 3]).status();
     assert_eq!((status.quorum.voters, status.quorum.serving, status.health), (3, 2, Health::AtRisk));
     assert!(matches!(&status.findings[0], Finding::MemberDown { myid: 3, pod, .. } if pod == "orders-2"));
 }
 
 #[test]
-fn without_a_voting_view_the_leaders_quorum_size_counts_and_then_the_replicas() {
+fn voter_count_falls_back_to_quorum_size_then_replicas() {
     let four = ensemble("orders").voters(4).leader(2).without_an_admin_server();
     assert_eq!(four.clone().quorum_size(2, 3).status().quorum.voters, 3);
     assert_eq!(four.status().quorum.voters, 4);
 }
 
 #[test]
-fn losing_the_leader_does_not_change_who_votes() {
+fn leader_loss_keeps_voter_count() {
     let status = ensemble("orders").voters(4).leader(2).voting_view(&[1, 2, 3]).down(2).status();
     assert_eq!(status.quorum.voters, 3);
 }
 
 #[test]
-fn an_answer_that_is_too_old_is_unknown_and_keeps_its_age() {
+fn expired_response_is_kept_but_state_is_unknown() {
     let late = three().later(60_000);
     assert_eq!(states(&late), [MemberState::Unknown; 3]);
     let status = late.status();
@@ -101,7 +101,7 @@ fn an_answer_that_is_too_old_is_unknown_and_keeps_its_age() {
 }
 
 #[test]
-fn polls_that_are_late_raise_no_alarm() {
+fn late_polls_raise_no_alarm() {
     let late = three().later(45_000).says(1, Mode::Follower);
     assert_eq!(late.status().health, Health::Serves);
     assert_eq!(states(&late.clone().pod_is(3, |facts| facts.ready = false))[2], MemberState::Unknown);
@@ -112,7 +112,7 @@ fn polls_that_are_late_raise_no_alarm() {
 }
 
 #[test]
-fn one_missed_answer_of_a_ready_pod_changes_nothing() {
+fn ready_pod_may_miss_one_poll() {
     let missed = three().later(2_000).answers(3, Answer::Silent);
     assert_eq!(states(&missed)[2], MemberState::Follower);
     let dying = missed.pod_is(3, |facts| facts.terminating = true);
@@ -120,7 +120,7 @@ fn one_missed_answer_of_a_ready_pod_changes_nothing() {
 }
 
 #[test]
-fn the_answers_of_an_earlier_pod_say_nothing_about_a_new_one() {
+fn responses_of_replaced_pod_are_ignored() {
     let young = three().pod_is(3, |facts| {
         facts.uid = "another".into();
         facts.started_at = Some(Timestamp::from_ms(1_795_442_536_000));
@@ -130,7 +130,7 @@ fn the_answers_of_an_earlier_pod_say_nothing_about_a_new_one() {
 }
 
 #[test]
-fn the_cause_of_a_fall_is_what_kubernetes_says() {
+fn down_cause_comes_from_pod_status() {
     let cause = |example: Example| match example.status().findings.remove(0) {
         Finding::MemberDown { cause, .. } => cause,
         other => panic!("{other:?}"),
@@ -143,7 +143,7 @@ fn the_cause_of_a_fall_is_what_kubernetes_says() {
 }
 
 #[test]
-fn a_follower_lags_only_when_it_lacks_what_the_leader_had_seconds_before() {
+fn lag_counts_only_after_grace_period() {
     let ahead = |example: Example| example.srvr(2, |srvr| srvr.zxid = Zxid(ZXID.0 + 900));
     let moment = ahead(three()).stood(2, 6_000, ZXID).status();
     assert_eq!((moment.lag, moment.health), (Some(0), Health::Serves));
@@ -153,13 +153,13 @@ fn a_follower_lags_only_when_it_lacks_what_the_leader_had_seconds_before() {
 }
 
 #[test]
-fn after_an_election_nobody_lags_behind_the_new_epoch() {
+fn lag_is_not_computed_across_epochs() {
     let status = three().srvr(2, |srvr| srvr.zxid = Zxid(0x3_0000_0000)).stood(2, 6_000, Zxid(0x3_0000_0000)).status();
     assert_eq!((status.members[0].behind, status.lag, status.health), (None, Some(0), Health::Serves));
 }
 
 #[test]
-fn two_leaders_are_two_only_when_the_older_repeats_itself() {
+fn two_leaders_finding_needs_repeated_claim() {
     let both = three().later(500).leader(1).srvr(1, |srvr| srvr.zxid = Zxid(0x3_0000_0000));
     let first = both.status();
     assert_eq!((first.leader, first.health), (Some(0), Health::Serves));
@@ -169,7 +169,7 @@ fn two_leaders_are_two_only_when_the_older_repeats_itself() {
 }
 
 #[test]
-fn a_wiped_member_at_the_leaders_zxid_is_found() {
+fn wiped_member_at_leader_zxid_is_detected() {
     let wiped = three().srvr(3, |srvr| srvr.znodes = 5);
     assert_eq!(wiped.status().health, Health::Serves, "a single response may be inconsistent");
     let status = wiped.stood(3, 2_000, ZXID).stood(2, 2_000, ZXID).status();
@@ -178,21 +178,21 @@ fn a_wiped_member_at_the_leaders_zxid_is_found() {
 }
 
 #[test]
-fn a_member_without_a_leader_elects_and_with_one_it_catches_up() {
+fn non_serving_member_shows_as_electing_or_syncing() {
     let cells = |example: Example| example.status().members.iter().map(|m| m.cell).collect::<Vec<_>>();
     assert_eq!(cells(three().not_serving(3)), [Cell::Follower, Cell::Leader, Cell::Syncing]);
     assert_eq!(cells(three().not_serving(3).not_serving(2).not_serving(1)), [Cell::Electing; 3]);
 }
 
 #[test]
-fn observers_stand_apart_and_save_no_quorum() {
+fn observers_do_not_count_towards_quorum() {
     let status = ensemble("orders").voters(4).leader(1).observer(4).down(2).status();
     assert_eq!((status.quorum.voters, status.health), (3, Health::AtRisk));
     assert_eq!(status.strip.observers, [Cell::Follower]);
 }
 
 #[test]
-fn since_stays_while_the_health_stays() {
+fn since_is_stable_while_health_is_unchanged() {
     let start = three().status().since;
     let later = three().later(2_000).leader(2).says(1, Mode::Follower).says(3, Mode::Follower);
     assert_eq!((later.status().since, later.status().changed_at), (start, start));
@@ -203,7 +203,7 @@ fn since_stays_while_the_health_stays() {
 }
 
 #[test]
-fn a_counter_that_moves_is_no_change() {
+fn counters_do_not_update_changed_at() {
     let later = three().later(1_000).leader(2).srvr(2, |srvr| (srvr.zxid, srvr.connections) = (Zxid(ZXID.0 + 1), 9));
     assert_eq!(later.status().changed_at.ms() + 1_000, later.status().members[1].srvr.as_ref().unwrap().at.ms());
     let fresh = later.rolling_out().status();
@@ -211,14 +211,14 @@ fn a_counter_that_moves_is_no_change() {
 }
 
 #[test]
-fn what_nothing_replaces_by_itself_waits_for_a_restart_and_is_no_rollout() {
+fn on_delete_strategy_reports_restart_needed() {
     let status = three().waits_for_a_restart(2).status();
     assert_eq!((status.health, &status.findings[..]), (Health::Serves, &[Finding::RestartNeeded { waiting: 2 }][..]));
     assert_eq!(three().waits_for_a_restart(0).rolling_out().status().findings, []);
 }
 
 #[test]
-fn members_that_started_before_settings_were_written_wait_for_a_restart() {
+fn members_older_than_settings_await_restart() {
     let waits = |waiting| Finding::SettingsWait { waiting, since: three().settings_written().status().since };
     assert_eq!(three().settings_written().status().findings, [waits(3)]);
     let since = three().status().since;
@@ -228,7 +228,7 @@ fn members_that_started_before_settings_were_written_wait_for_a_restart() {
 }
 
 #[test]
-fn an_ensemble_that_serves_and_is_not_protected_against_lost_volumes_is_named_once_that_lasts() {
+fn unprotected_ensemble_is_reported_after_a_minute() {
     let again = |example: Example| example.says(1, Mode::Follower).leader(2).says(3, Mode::Follower);
     assert_eq!(three().unnoted().status().findings, []);
     let status = again(three().unnoted().later(61_000)).status();
@@ -237,7 +237,7 @@ fn an_ensemble_that_serves_and_is_not_protected_against_lost_volumes_is_named_on
 }
 
 #[test]
-fn a_release_that_loses_data_is_named_and_one_that_is_supported_is_not() {
+fn flawed_vulnerable_and_ended_releases_are_reported() {
     let on =
         |version: &str| (1..=3).fold(three(), |example, myid| example.srvr(myid, |srvr| srvr.version = version.into())).status().findings;
     let flawed = |version: &str| Finding::ReleaseFlawed { version: version.into(), is_packaged: false };
@@ -259,27 +259,27 @@ fn packaged_release_is_not_advised_to_upgrade() {
 }
 
 #[test]
-fn a_service_that_leads_to_two_ensembles_is_named() {
+fn shared_service_is_reported() {
     let status = three().service_shared("zk", "zk-b").status();
     let shared = Finding::ServiceShared { service: "zk".into(), with: "zk-b".into() };
     assert_eq!((status.health, status.findings), (Health::Degraded, vec![shared]));
 }
 
 #[test]
-fn clients_are_counted_without_the_probes_own_connections() {
+fn client_count_excludes_probe_connections() {
     assert_eq!(three().status().clients, Some(12));
     assert_eq!(three().down(1).status().clients, Some(8));
 }
 
 #[test]
-fn a_silent_kubernetes_does_not_make_serving_members_unknown() {
+fn unreachable_cluster_keeps_members_serving() {
     let status = three().silent_cluster().status();
     assert_eq!(status.health, Health::Serves);
     assert!(matches!(status.findings[..], [Finding::KubernetesSilent { .. }]));
 }
 
 #[test]
-fn small_and_even_ensembles_serve_with_a_word_of_warning() {
+fn single_even_and_mixed_version_ensembles_get_warnings() {
     assert_eq!(ensemble("o").voters(1).leader(1).status().findings, [Finding::SingleMember]);
     assert_eq!(ensemble("o").voters(4).leader(1).status().findings, [Finding::EvenVoters { voters: 4 }]);
     let mixed = three().srvr(1, |srvr| srvr.version = "3.8.4".into()).status();
@@ -287,19 +287,19 @@ fn small_and_even_ensembles_serve_with_a_word_of_warning() {
 }
 
 #[test]
-fn a_pod_beyond_the_wanted_that_still_votes_counts() {
+fn surplus_pod_in_voting_view_counts() {
     let status = ensemble("orders").voters(3).beyond(4).leader(1).voting_view(&[1, 2, 3, 4]).status();
     assert_eq!((status.quorum.voters, status.quorum.serving), (4, 4));
 }
 
 #[test]
-fn before_anyone_answers_the_images_tag_is_the_version() {
+fn version_falls_back_to_image_tag() {
     let status = three().unreachable(1).unreachable(2).unreachable(3).status();
     assert_eq!(status.version.as_deref(), Some("3.9.4"));
 }
 
 #[test]
-fn a_member_that_tries_to_join_again_and_again_is_lost_since_it_last_served() {
+fn rejoin_attempts_do_not_reset_since() {
     let others = |example: Example| example.leader(2).says(1, Mode::Follower);
     let refused = others(others(three().later(1_000)).not_serving(3).later(2_000)).refusing(3);
     assert_eq!(refused.status().members[2].state, MemberState::NotServing, "the port is closed between attempts");
@@ -314,7 +314,7 @@ fn a_member_that_tries_to_join_again_and_again_is_lost_since_it_last_served() {
 }
 
 #[test]
-fn a_member_that_has_joined_is_not_taken_for_electing_when_it_falls_silent() {
+fn joined_member_is_not_mistaken_for_electing() {
     let joined = || three().not_serving(3).later(2_000).leader(2).says(1, Mode::Follower).says(3, Mode::Follower).later(2_000);
     assert_eq!(joined().answers(3, Answer::Silent).status().members[2].state, MemberState::Follower, "it missed one poll");
     assert_eq!(joined().refusing(3).status().members[2].state, MemberState::Down);
@@ -328,7 +328,7 @@ fn heavy() -> Votes {
 }
 
 #[test]
-fn by_the_committed_weights_one_voter_may_be_the_quorum() {
+fn weighted_voter_can_hold_quorum_alone() {
     let dune = || ensemble("orders").voters(3).configured(&HERE[..3], heavy());
     let whole = dune().leader(2).status();
     assert_eq!((whole.health, whole.survives(), whole.decisive()), (Health::Serves, Some(0), vec![1]));
@@ -344,7 +344,7 @@ fn by_the_committed_weights_one_voter_may_be_the_quorum() {
 }
 
 #[test]
-fn a_view_that_was_told_after_the_configuration_was_read_counts_more() {
+fn newer_voting_view_overrides_committed_config() {
     let grown = ensemble("orders").voters(3).leader(1).configured(&HERE[..3], heavy()).voting_view(&[1, 2, 3, 4]);
     assert_eq!(grown.clone().status().quorum.voters, 3, "a view that isn't newer is ignored");
     let told_after = grown.read_before(1).status();
@@ -352,7 +352,7 @@ fn a_view_that_was_told_after_the_configuration_was_read_counts_more() {
 }
 
 #[test]
-fn more_voters_than_are_known_are_absent_and_not_left_out() {
+fn unknown_voters_count_as_down() {
     let three = ensemble("orders").voters(3).leader(2).without_an_admin_server().quorum_size(2, 5);
     let status = three.clone().status();
     assert_eq!((status.quorum.voters, status.quorum.serving, status.health), (5, 3, Health::AtRisk));
@@ -360,7 +360,7 @@ fn more_voters_than_are_known_are_absent_and_not_left_out() {
 }
 
 #[test]
-fn a_number_that_somebody_lowered_is_named_and_waiting_is_not_advised() {
+fn replicas_below_voter_count_are_reported() {
     let lowered = ensemble("orders").voters(1).configured(&HERE[..3], Votes::equal([1, 2, 3])).not_serving(1);
     let status = lowered.status();
     assert_eq!((status.quorum.voters, status.health), (3, Health::NoQuorum));
@@ -372,7 +372,7 @@ fn a_number_that_somebody_lowered_is_named_and_waiting_is_not_advised() {
 }
 
 #[test]
-fn a_member_whose_pod_is_ending_answers_and_does_not_count() {
+fn terminating_member_does_not_count_as_serving() {
     let ending = |example: Example, myid| example.pod_is(myid, |facts| facts.terminating = true);
     let one = ending(three(), 3).status();
     assert_eq!((one.members[2].state, one.members[2].cell), (MemberState::Follower, Cell::Syncing));
@@ -382,7 +382,7 @@ fn a_member_whose_pod_is_ending_answers_and_does_not_count() {
 }
 
 #[test]
-fn zookeepers_own_digest_freezes_what_differs() {
+fn rising_digest_mismatches_put_ensemble_at_risk() {
     assert_eq!(three().digest_mismatches(3, 12).status().findings, [], "it may have caught up long ago");
     let status = three().digest_mismatches(3, 11).digest_mismatches(3, 12).status();
     assert_eq!((status.health, &status.findings[0]), (Health::AtRisk, &Finding::DigestDiffers { myid: 3, transactions: 12 }));
@@ -390,7 +390,7 @@ fn zookeepers_own_digest_freezes_what_differs() {
 }
 
 #[test]
-fn members_that_follow_a_leader_elsewhere_are_not_said_to_have_lost_their_quorum() {
+fn external_leader_is_not_reported_as_no_quorum() {
     let hosts = ["orders-0.nodes", "orders-1.nodes", "far-0.nodes", "far-1.nodes", "far-2.nodes"];
     let near = ensemble("orders").voters(2).configured(&hosts, Votes::equal(1..=5)).status();
     assert_eq!((near.health, near.quorum.voters), (Health::Unknown, 5));
@@ -400,7 +400,7 @@ fn members_that_follow_a_leader_elsewhere_are_not_said_to_have_lost_their_quorum
 }
 
 #[test]
-fn who_goes_on_following_for_longer_than_a_lost_leader_goes_unnoticed_follows_somebody() {
+fn persistent_followers_imply_unseen_leader() {
     let refuses = |example: Example| example.says(1, Mode::Follower).not_serving(2).says(3, Mode::Follower);
     let first = refuses(three());
     assert_eq!(first.status().health, Health::NoQuorum, "an election looks the same");
@@ -412,7 +412,7 @@ fn who_goes_on_following_for_longer_than_a_lost_leader_goes_unnoticed_follows_so
 }
 
 #[test]
-fn what_keeps_members_down_is_said_once_and_first() {
+fn shared_down_cause_is_reported_once() {
     let waits = |reason: &str, message: &str| {
         let mut example = three();
         for myid in 1..=3 {
@@ -435,7 +435,7 @@ fn what_keeps_members_down_is_said_once_and_first() {
 }
 
 #[test]
-fn members_that_look_for_a_leader_for_longer_than_an_election_do_not_meet() {
+fn prolonged_election_reports_isolated_members() {
     let electing = three().not_serving(1).not_serving(2).not_serving(3);
     let meets = |status: &EnsembleStatus| !status.findings.iter().any(Finding::is_cause);
     assert!(meets(&electing.status()), "an election");
@@ -447,7 +447,7 @@ fn members_that_look_for_a_leader_for_longer_than_an_election_do_not_meet() {
 }
 
 #[test]
-fn who_stays_out_says_why_in_its_log_and_that_is_said_once() {
+fn fault_from_log_or_exit_code_is_reported_once() {
     let fault = |example: &Example| match &example.status().findings[..] {
         [Finding::Faulty { members, fault }] => Some((members.clone(), fault.clone())),
         _ => None,
@@ -473,7 +473,7 @@ fn who_stays_out_says_why_in_its_log_and_that_is_said_once() {
 }
 
 #[test]
-fn a_name_that_does_not_lead_to_a_running_member_is_named_after_a_minute() {
+fn bad_peer_address_is_reported_after_a_minute() {
     let looks_for = |myid: MyId, host: &str, address: Option<&str>| {
         let tried = Unreached { myid, host: host.into(), address: address.map(str::to_owned) };
         LastWords { fault: None, unreached: vec![tried] }
@@ -522,7 +522,7 @@ fn a_name_that_does_not_lead_to_a_running_member_is_named_after_a_minute() {
 }
 
 #[test]
-fn of_voters_that_run_elsewhere_their_leader_tells() {
+fn external_voter_state_comes_from_leader() {
     let hosts = ["orders-0.nodes", "orders-1.nodes", "orders-2.nodes", "far-0.nodes", "far-1.nodes"];
     let here = || ensemble("orders").voters(3).leader(2).configured(&hosts, Votes::equal(1..=5));
     let told = |synced| Mntr { synced_voters: Some(synced), ..Mntr::default() };
@@ -536,7 +536,7 @@ fn of_voters_that_run_elsewhere_their_leader_tells() {
 }
 
 #[test]
-fn members_that_count_different_numbers_of_voters_are_named_once_that_lasts() {
+fn differing_voter_counts_are_reported_after_a_minute() {
     let size = |size| Mntr { quorum_size: Some(size), ..Mntr::default() };
     let say = |example: Example| {
         let served = example.says(1, Mode::Follower).leader(2).says(3, Mode::Follower);
@@ -550,7 +550,7 @@ fn members_that_count_different_numbers_of_voters_are_named_once_that_lasts() {
 }
 
 #[test]
-fn voters_listed_in_a_variable_count_if_the_stateful_set_was_scaled_down_unseen() {
+fn voters_from_env_count_after_unobserved_scale_down() {
     let startup = menagerie_core::observed::Startup { listed_voters: vec![1, 2, 3, 4, 5], ..Default::default() };
     let status = ensemble("orders").voters(2).voting_view(&[]).started(startup).not_serving(1).not_serving(2).status();
     assert_eq!(status.quorum.voters, 5);
@@ -558,7 +558,7 @@ fn voters_listed_in_a_variable_count_if_the_stateful_set_was_scaled_down_unseen(
 }
 
 #[test]
-fn oom_kill_stays_for_a_day_after_the_member_is_back() {
+fn oom_kill_is_reported_for_a_day() {
     let kinds = |age_ms: i64| {
         let example = ensemble("orders").voters(3).leader(1);
         let at = example.status().since.plus_ms(-age_ms);

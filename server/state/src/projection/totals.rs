@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_version_in_a_tag_is_its_number_and_nothing_else() {
+    fn image_version_is_numeric_part_of_tag() {
         assert_eq!(tag("registry:5000/library/zookeeper:3.9.4-jre-17@sha256:00").as_deref(), Some("3.9.4"));
         assert_eq!(tag("zookeeper:3.8").as_deref(), Some("3.8"));
         assert_eq!(tag("registry:5000/zookeeper@sha256:00"), None);

@@ -17,7 +17,7 @@ fn restarts(seen: &Example) -> Option<Underway> {
 }
 
 #[test]
-fn one_member_that_restarts_as_planned_alarms_nobody_and_a_second_one_does() {
+fn restart_explains_only_one_down_member() {
     let one = three().down(1);
     assert_eq!(one.status().health, Health::AtRisk);
     assert_eq!(one.underway(None), None);
@@ -30,7 +30,7 @@ fn one_member_that_restarts_as_planned_alarms_nobody_and_a_second_one_does() {
 }
 
 #[test]
-fn followers_may_be_out_together_for_as_long_as_an_election_takes() {
+fn restart_tolerates_brief_election() {
     let election = three().not_serving(1).not_serving(3).down(2);
     assert_eq!(election.status().health, Health::NoQuorum);
     assert_eq!(restarts(&election), Some(Underway::Restarting));
@@ -40,7 +40,7 @@ fn followers_may_be_out_together_for_as_long_as_an_election_takes() {
 }
 
 #[test]
-fn an_operation_that_waits_for_a_person_explains_nothing() {
+fn paused_or_queued_operation_is_not_maintenance() {
     let one = three().down(1);
     for state in [S::Paused, S::Queued] {
         assert_eq!(one.underway(Some((A::Restart, state))), None, "{state:?}");
@@ -48,7 +48,7 @@ fn an_operation_that_waits_for_a_person_explains_nothing() {
 }
 
 #[test]
-fn what_keeps_ending_or_finds_no_node_has_gone_wrong_whatever_runs() {
+fn crash_loop_or_unschedulable_pod_is_not_maintenance() {
     let one = three().refusing(1);
     let wrong = |phase: &str, reason: &str, restarts| {
         one.clone().pod_is(1, |f| (f.phase, f.reason, f.ready, f.restarts) = (phase.into(), Some(reason.into()), false, restarts))
@@ -61,7 +61,7 @@ fn what_keeps_ending_or_finds_no_node_has_gone_wrong_whatever_runs() {
 }
 
 #[test]
-fn a_new_ensemble_has_three_minutes_and_one_that_has_served_none() {
+fn creating_ends_after_three_minutes_or_first_quorum() {
     let new = ensemble("orders").voters(3).not_serving(1).not_serving(2).not_serving(3);
     assert_eq!(new.clone().created(30_000).underway(None), Some(Underway::Creating));
     assert_eq!(new.clone().created(200_000).underway(None), None);
@@ -70,7 +70,7 @@ fn a_new_ensemble_has_three_minutes_and_one_that_has_served_none() {
 }
 
 #[test]
-fn a_rollout_that_somebody_else_began_explains_one_member_for_three_minutes() {
+fn kubernetes_rollout_is_maintenance_for_three_minutes() {
     let one = three().rolling_out().down(3);
     assert_eq!(one.underway(None), Some(Underway::Restarting));
     assert_eq!(one.later(200_000).says(2, Mode::Leader).says(1, Mode::Follower).underway(None), None);
@@ -78,7 +78,7 @@ fn a_rollout_that_somebody_else_began_explains_one_member_for_three_minutes() {
 }
 
 #[test]
-fn the_board_follows_an_operation_that_begins_and_one_that_ends() {
+fn status_table_follows_operation_start_and_end() {
     let (present, now) = (Present::default(), Timestamp::from_ms(0));
     let seen = ensemble("orders").voters(3);
     let operation = seen.operation(A::Create, S::Running);

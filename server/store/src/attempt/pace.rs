@@ -53,19 +53,19 @@ mod tests {
     }
 
     #[test]
-    fn waits_grow_and_stay_bearable() {
+    fn wait_doubles_up_to_the_cap() {
         let wait = |failures| count(failures).wait_ms(Timestamp::from_ms(1_000_000)) / 1000;
         assert_eq!([0, 4, 5, 6, 7, 9, 10, 500].map(wait), [0, 0, 30, 60, 120, 480, 900, 900]);
     }
 
     #[test]
-    fn a_wait_passes() {
+    fn wait_ends_on_time() {
         assert_eq!(count(5).wait_ms(Timestamp::from_ms(1_029_999)), 1);
         assert_eq!(count(5).wait_ms(Timestamp::from_ms(1_030_000)), 0);
     }
 
     #[test]
-    fn failures_of_long_ago_are_forgotten() {
+    fn old_failures_expire() {
         assert_eq!(count(9).now(Timestamp::from_ms(1_000_000 + FORGOTTEN_MS + 1)).failures, 0);
         assert_eq!(count(9).now(Timestamp::from_ms(1_000_000 + FORGOTTEN_MS)).failures, 9);
     }

@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_is_hashed_as_documented() {
+    fn row_hash_matches_documented_format() {
         let entry = Entry::Outcome(outcome());
         assert_eq!(entry.content(2), r#"["outcome",2,1795442537250,1,"refused","busy",null]"#);
         let by_hand = Sha256::digest([&[7u8; 32][..], entry.content(2).as_bytes()].concat());
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn number_content_and_predecessor_all_change_the_hash() {
+    fn hash_covers_number_content_and_previous_hash() {
         let entry = Entry::Outcome(outcome());
         let hash = entry.hash(2, &BEFORE_FIRST);
         assert_ne!(hash, entry.hash(3, &BEFORE_FIRST));

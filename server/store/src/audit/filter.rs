@@ -80,24 +80,24 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_query_filters_nothing() {
+    fn empty_query_matches_everything() {
         assert_eq!(read(&query()), Filter::default());
     }
 
     #[test]
-    fn a_day_is_meant_from_its_first_to_its_last_moment() {
+    fn date_range_includes_whole_day() {
         let filter = read(&AuditQuery { since: "2026-11-23".into(), until: "2026-11-23".into(), ..query() });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::DAY);
     }
 
     #[test]
-    fn the_last_minute_of_a_browsers_time_field_is_included() {
+    fn time_range_includes_last_minute() {
         let filter = read(&AuditQuery { since: "2026-11-23T14:00".into(), until: "2026-11-23T14:00".into(), ..query() });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::MINUTE);
     }
 
     #[test]
-    fn what_means_nothing_is_named_and_left_out() {
+    fn invalid_field_is_reported_and_ignored() {
         let filter = read(&AuditQuery { action: "explode".into(), actor: " Mei ".into(), ..query() });
         assert_eq!((filter.fault.as_deref(), filter.action, filter.actor.as_deref()), (Some("action"), None, Some("mei")));
         for typed in ["yesterday", "2026-13-01", "-9999-01-01", "2026-11-23T25:00"] {

@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn any_series_comes_back_as_it_was_and_half_of_one_does_not() {
+    fn series_round_trips_and_truncation_is_detected() {
         let mut random = StdRng::seed_from_u64(20);
         for _ in 0..200 {
             let mut series = Series::new(Timestamp::from_ms(0), 60_000, 10_000);

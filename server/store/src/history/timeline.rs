@@ -167,7 +167,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_state_opens_as_it_was_first_stored() {
+    fn original_state_format_is_still_readable() {
         let stored = r#"{"at":1000,"is_first":true,"health":"serves","underway":null,"strip":{"needed":1,"voters":["Leader"],"observers":[]},
             "replicas":1,"image":"zookeeper","template":"zk-5d","settings_at":null,"findings":["SingleMember",{"OfALaterRelease":{}}],"members":[
             {"myid":1,"pod":"zk-0","votes":true,"state":"leader","cell":"Leader","uid":"u","node":"a","restarts":0,"exit_code":null,"version":"3.9.4"}]}"#;

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_voter_that_is_drained_is_waited_for_and_one_that_stays_away_is_not() {
+    fn down_voter_is_awaited_only_while_recovering() {
         let running = PodFacts { phase: "Running".into(), ..PodFacts::default() };
         let ending = PodFacts { terminating: true, ..running.clone() };
         let pending = PodFacts { phase: "Pending".into(), ..PodFacts::default() };

@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_replaced_before_it_had_a_vote_gets_one_where_an_operator_gives_them() {
+    fn final_voter_count_includes_replacement() {
         assert_eq!(promoted(3, 3, true), 3);
         assert_eq!(promoted(3, 2, false), 3, "the replacement must regain the vote");
         assert_eq!(promoted(2, 2, false), 3, "it must vote although its predecessor didn't yet");

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn steady_is_as_long_as_a_silent_member_may_go_unnoticed() {
+    fn sync_limit_converts_ticks_to_seconds() {
         let values = |pairs: &[(SettingKey, &str)]| pairs.iter().map(|(key, value)| (*key, (*value).to_owned())).collect::<Values>();
         let both = values(&[(SettingKey::TickTime, "2000"), (SettingKey::SyncLimit, "10")]);
         assert_eq!(seconds(&both, |_| None), Some(20));

@@ -135,7 +135,7 @@ mod tests {
     use super::is_the_same;
 
     #[test]
-    fn an_answer_names_the_plain_version_whatever_build_was_offered() {
+    fn version_comparison_ignores_build_suffix() {
         for (answered, offered, same) in
             [("3.9.4", "3.9.4", true), ("3.9.4", "3.9.4-jre-17", true), ("3.9.3", "3.9.4", false), ("3.9", "3.9.4", false)]
         {

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_delay_is_told_once_in_five_minutes() {
+    fn long_delay_warns_once_per_five_minutes() {
         let (mut delays, began, seconds) = (Delays::new(Duration::from_secs(2)), Instant::now(), Duration::from_secs);
         let told = [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.is_news(seconds(delay), began + seconds(at)));
         assert_eq!(told, [false, true, false, false, true]);

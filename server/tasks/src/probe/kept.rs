@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_more_are_kept_than_there_is_room_for_and_a_closed_one_makes_room() {
+    fn budget_limits_connections_until_one_closes() {
         let room = Room(Arc::new(Semaphore::new(1)));
         let keep = || room.keep(Box::new(tokio::io::duplex(1).0));
         let first = keep();

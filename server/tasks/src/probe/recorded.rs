@@ -38,7 +38,7 @@ fn status(startup: Startup) -> EnsembleStatus {
 }
 
 #[test]
-fn data_that_takes_more_than_a_third_of_the_heap_is_named_and_more_than_half_degrades() {
+fn heap_use_warns_above_third_and_degrades_above_half() {
     // 214 MiB of paths and data, and 57 MiB for 200,020 znodes.
     let crowded = |heap_mb| vec![Finding::HeapCrowded { data_mb: 271, heap_mb }];
     for (heap_mb, health, findings) in [
@@ -57,7 +57,7 @@ fn data_that_takes_more_than_a_third_of_the_heap_is_named_and_more_than_half_deg
 }
 
 #[test]
-fn an_epoch_is_named_when_nine_tenths_of_it_are_used() {
+fn epoch_end_is_reported_at_ninety_percent() {
     for (zxid, findings) in [
         ("0x100030d70", vec![]),
         ("0x1e6666666", vec![]),
@@ -71,7 +71,7 @@ fn an_epoch_is_named_when_nine_tenths_of_it_are_used() {
 }
 
 #[test]
-fn acls_that_nobody_checks_are_named_and_change_no_verdict() {
+fn skipped_acls_are_reported_without_degrading() {
     for by in [SkippedBy::Operator, SkippedBy::Settings] {
         let status = status(Startup { acls_skipped: Some(by), ..Startup::default() });
         assert_eq!((status.health, status.findings), (Health::Serves, with_release(vec![Finding::AclsSkipped { by }])));
@@ -79,7 +79,7 @@ fn acls_that_nobody_checks_are_named_and_change_no_verdict() {
 }
 
 #[test]
-fn copies_are_called_open_only_where_an_admin_server_that_has_them_answers() {
+fn open_snapshots_need_reachable_admin_server() {
     let startup = |copies_open| Startup { copies_open, ..Startup::default() };
     let is_named = |example: Example| {
         let status = example.status();

@@ -99,7 +99,7 @@ fn on_node(script: &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "takes minutes, and a busy node causes extra faults: `make test-all` runs it on a dedicated cluster"]
-async fn each_fault_is_told_once_ends_by_itself_and_is_on_the_timeline() {
+async fn each_fault_alerts_once_and_resolves() {
     let (ensemble, database, hook) = (TestEnsemble::plain(&test_cluster(), 3).await, TestDatabase::new().await, Hook::answering(200).await);
     let (postgres, api) = (Wire::to(&database.url()), ApiWire::to(&ensemble.cluster()).await);
     let mut config = config(&postgres.url(), vec![api.cluster(&ensemble.cluster())]);

@@ -65,7 +65,7 @@ fn waits_in_vain(operation: &Operation) -> bool {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "turns pravega's operator off, on which other tests depend: `make test-all` runs it after them"]
-async fn an_operator_that_does_not_run_is_named_after_a_minute_and_the_operation_that_waits_says_so() {
+async fn stopped_operator_is_reported_and_operations_wait() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(panel_config(&database.url(), &ensemble)).await;

@@ -22,7 +22,7 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "adds a second node, which other tests would count: `make test-all` runs it on a dedicated cluster"]
-async fn a_member_whose_node_is_lost_is_scaled_away_and_not_waited_for() {
+async fn scale_down_does_not_wait_for_lost_node() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

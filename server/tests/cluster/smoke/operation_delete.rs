@@ -54,7 +54,7 @@ async fn left(ensemble: &TestEnsemble) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
+async fn delete_removes_volumes_only_on_request() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;
@@ -84,7 +84,7 @@ async fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_what_others_made_the_stateful_set_goes_and_a_finalizer_that_nobody_takes_off_is_named() {
+async fn deleting_foreign_ensemble_reports_stuck_finalizer() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let mut patient = config(&database.url(), vec![ensemble.cluster()]);
@@ -115,7 +115,7 @@ async fn held(ensemble: &TestEnsemble, finalizers: &serde_json::Value) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_page_deletes_only_by_the_name_typed() {
+async fn delete_form_requires_typed_name() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

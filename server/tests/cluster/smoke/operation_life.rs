@@ -23,7 +23,7 @@ async fn scale(services: &Services, name: &EnsembleName, to: u16) -> Operation {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ensemble_is_made_grows_to_five_and_shrinks_to_three_while_a_client_writes() {
+async fn scaling_up_and_down_keeps_client_session() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -46,7 +46,7 @@ async fn an_ensemble_is_made_grows_to_five_and_shrinks_to_three_while_a_client_w
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn from_one_to_three_and_back_the_ensemble_never_has_two_voters() {
+async fn scaling_between_one_and_three_skips_two_voters() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::nowhere(&test_cluster()).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

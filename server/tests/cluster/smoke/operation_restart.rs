@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_restart_takes_the_leader_last_and_never_loses_the_quorum() {
+async fn restart_keeps_quorum_and_takes_leader_last() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;
@@ -47,7 +47,7 @@ async fn a_restart_takes_the_leader_last_and_never_loses_the_quorum() {
 
 /// A follower that cannot reach the leader responds but doesn't serve. Its new pod has a different IP, which is not blocked.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_that_cannot_follow_is_restarted_first_and_healed_by_that() {
+async fn restart_heals_non_serving_member_first() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let panel = TestPanel::start(config(&database.url(), vec![ensemble.cluster()])).await;

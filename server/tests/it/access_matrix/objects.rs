@@ -42,7 +42,7 @@ const ON_A_ZNODE: &[(&str, &str)] = &[
 ];
 
 #[tokio::test(flavor = "multi_thread")]
-async fn role_with_a_path_works_there_and_nowhere_else() {
+async fn path_scoped_role_applies_only_to_its_subtree() {
     let mut expected: BTreeSet<&str> = REST
         .iter()
         .filter(|(_, needs, _)| matches!(needs, Needs::On(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)))
@@ -88,7 +88,7 @@ async fn role_with_a_path_works_there_and_nowhere_else() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn mutes_and_thresholds_are_removed_only_by_who_may_configure_their_scope() {
+async fn removing_mute_or_threshold_needs_configure_on_scope() {
     let (panel, _database) = signed_in().await;
     let owner = program(&panel, "admin", "test/shop").await;
     let strangers = [program(&panel, "viewer", "test/shop").await, program(&panel, "admin", "test/lab").await];

@@ -138,7 +138,7 @@ fn routes() -> impl Iterator<Item = (String, String)> {
 }
 
 #[test]
-fn every_address_of_the_router_is_decided_here() {
+fn matrix_lists_every_route() {
     let pages = addresses().iter().map(|route| ("GET".to_owned(), route.path().to_owned()));
     let calls = server_fn_paths().map(|(path, method)| (method.to_string(), path.to_owned()));
     let open = [
@@ -177,7 +177,7 @@ async fn restarted(panel: &TestPanel, namespace: &str) -> OperationId {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_role_meets_at_every_address_what_the_rule_book_says() {
+async fn every_role_gets_expected_outcome_on_every_route() {
     let (inside, outside) = tokio::join!(Members::start("inside", 1, "3.9.4"), Members::start("outside", 1, "3.9.4"));
     let database = TestDatabase::new().await;
     let panel = TestPanel::start(config(&database.url(), vec![test_cluster()])).await;

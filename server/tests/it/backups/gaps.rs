@@ -70,7 +70,7 @@ impl Source {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn empty_backups_do_not_push_out_the_last_one_with_data() {
+async fn empty_backups_do_not_evict_last_with_data() {
     let source = Source::with(&["for n in range(9): zk.create(f'/app/{n}', makepath=True)"], &Shape::default()).await;
     let good = source.back_up().await;
     kazoo(&source.ensemble.client_address().await, "/", &["zk.delete('/app', recursive=True)"]).await;
@@ -91,7 +91,7 @@ async fn empty_backups_do_not_push_out_the_last_one_with_data() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn incomplete_backup_says_so_and_is_restored_with_a_substitute_acl() {
+async fn incomplete_backup_is_flagged_and_needs_substitute_acl() {
     let tree = [
         "zk.create('/shared', b'x', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])",
         "zk.create('/closed', acl=[make_digest_acl('app', 'pw', all=True)])",
@@ -149,7 +149,7 @@ async fn restore_keeps_counters_null_data_and_narrow_acls() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn restore_writes_nothing_into_an_ensemble_that_cannot_hold_the_backup() {
+async fn restore_writes_nothing_to_incompatible_target() {
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";
     let shape = Shape { zoo_cfg, max_buffer: Some(4_000_000), ..Shape::default() };
     let source = Source::with(&["zk.create('/a')", "zk.create('/large', bytes(1_400_000))"], &shape).await;
@@ -170,7 +170,7 @@ async fn restore_writes_nothing_into_an_ensemble_that_cannot_hold_the_backup() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
+async fn restore_interrupted_after_acls_resumes_as_identical() {
     let source = Source::with(&["zk.create('/closed', b'x', acl=[make_digest_acl('app', 'sesame', all=True)])"], &Shape::default()).await;
     let scope = source.ensemble.name().to_string();
     let credential = json!({"kind": "digest", "name": "app", "password": "sesame", "scope": scope, "usedFor": "admin"});
@@ -193,7 +193,7 @@ async fn restore_that_broke_off_after_its_acls_were_set_ends_as_identical() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
+async fn restore_excludes_target_that_requires_sign_in() {
     let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
     source.back_up().await;
     let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
@@ -216,7 +216,7 @@ async fn ensemble_that_requires_sign_in_is_not_offered_for_restores() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn restore_whose_first_write_was_refused_is_not_continued_into_live_data() {
+async fn refused_restore_does_not_resume_into_live_data() {
     let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
     source.back_up().await;
     let (target, into) = source.target().await;
@@ -229,7 +229,7 @@ async fn restore_whose_first_write_was_refused_is_not_continued_into_live_data()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn refused_restore_is_not_continued_if_a_client_wrote_while_it_ran() {
+async fn refused_restore_does_not_resume_after_concurrent_write() {
     let source = Source::with(&["zk.create('/a')"], &Shape::default()).await;
     source.back_up().await;
     let (target, into) = source.target().await;
@@ -261,7 +261,7 @@ async fn refused_restore_is_not_continued_if_a_client_wrote_while_it_ran() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn failed_restore_is_not_continued_after_another_one_filled_its_target() {
+async fn failed_restore_does_not_resume_into_refilled_target() {
     let source = Source::with(&["for n in range(9): zk.create(f'/{n}')"], &Shape::default()).await;
     source.back_up().await;
     let (target, into) = source.target().await;

@@ -19,7 +19,7 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Alertmanager: `make test-external`"]
-async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_the_replica_changes() {
+async fn receivers_are_notified_once_across_replica_change() {
     let (database, smtp) = (TestDatabase::new().await, free());
     let (alertmanager, mail) = tokio::join!(Tool::alertmanager(), Tool::mailpit(smtp));
     let (hook, chat, others) = (Hook::answering(204).await, Hook::answering(200).await, Hook::answering(200).await);
@@ -88,7 +88,7 @@ async fn receivers_of_every_kind_hear_once_of_an_alert_and_of_its_end_although_t
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Alertmanager: `make test-external`"]
-async fn mute_ends_an_alert_in_every_alertmanager_until_it_is_lifted() {
+async fn mute_resolves_alert_in_all_alertmanagers_until_lifted() {
     let database = TestDatabase::new().await;
     let (first, second) = tokio::join!(Tool::alertmanager(), Tool::alertmanager());
     let both = ReceiverConfig { more_urls: vec![second.url.clone().into()], ..receiver("pager", ReceiverKind::Alertmanager, &first.url) };

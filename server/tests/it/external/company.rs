@@ -35,7 +35,7 @@ async fn panel_with(renew_s: u32) -> (TestPanel, Provider, TestDatabase) {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs dex: `make test-external`"]
-async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_their_groups() {
+async fn oidc_user_gets_roles_from_enforced_group_rules() {
     let shared = Members::shared().await;
     let (panel, _provider, _database) = panel_with(600).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
@@ -80,7 +80,7 @@ async fn whoever_comes_by_the_companys_sign_in_has_what_rules_in_force_give_thei
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs dex: `make test-external`"]
-async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_is_somebody_elses() {
+async fn oidc_sign_in_is_bound_to_browser_and_own_account() {
     let (panel, _provider, _database) = panel_with(600).await;
     let (services, admin) = (&panel.panel.services, actor::admin("admin"));
     let local = menagerie_model::access::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
@@ -98,7 +98,7 @@ async fn only_the_browser_that_began_a_sign_in_ends_it_and_a_name_that_is_taken_
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs dex: `make test-external`"]
-async fn a_provider_that_is_away_throws_nobody_out_and_one_that_knows_somebody_no_longer_does() {
+async fn oidc_session_survives_outage_but_not_revocation() {
     let (panel, mut provider, _database) = panel_with(1).await;
     let mei = Browser::new(&panel.url);
     assert_eq!(mei.sign_in("/").await, "/");

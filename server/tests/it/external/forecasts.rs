@@ -62,7 +62,7 @@ fn past(namespace: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs promtool: `make test-external`"]
-async fn forecasts_come_with_their_evidence_and_prometheus_fills_what_was_not_recorded() {
+async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     let (database, authority) = (TestDatabase::new().await, Authority::new());
     let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
     let shape = Shape { zoo_cfg: SETTINGS, secure_port: Some(2281), files, ..Shape::default() };

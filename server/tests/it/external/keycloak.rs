@@ -102,7 +102,7 @@ async fn roles_follow_groups_at_each_renewal() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Keycloak: `make test-all PARTS=keycloak`"]
-async fn sign_out_revokes_the_refresh_token_and_ends_the_keycloak_session() {
+async fn sign_out_revokes_token_and_ends_keycloak_session() {
     let test = SignedIn::new().await;
     assert_eq!(test.realm.client_sessions().await, 1);
     assert!(!test.mei.is_asked_for_password().await);

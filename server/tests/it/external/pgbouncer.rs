@@ -11,7 +11,7 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs PgBouncer: `make test-external`"]
-async fn a_pooler_works_by_session_and_is_told_what_it_lacks_by_transaction() {
+async fn pgbouncer_requires_session_pooling() {
     let database = TestDatabase::without_schema().await;
     let by_session = Pooler::start(&database.url(), "session").await;
     let panel = TestPanel::start(config(&by_session.url(), vec![])).await;

@@ -249,7 +249,7 @@ fn record(database: &TestDatabase, recording: &Recording) {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a build of commit 8ac5f9c, and dex: `make test-all PARTS=released`"]
-async fn released_build_and_todays_show_the_same_from_one_database() {
+async fn released_and_current_builds_agree_on_shared_database() {
     let around = Surroundings::start().await;
     let (source, target) = (TestEnsemble::plain(&test_cluster(), 1).await, TestEnsemble::plain(&test_cluster(), 1).await);
     let (url, ensemble) = (format!("http://{}", around.listen), format!("/ensembles/{}", source.name()));

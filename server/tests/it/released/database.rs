@@ -122,7 +122,7 @@ async fn stop_aging(database: &TestDatabase) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn released_database_shows_what_the_released_build_showed() {
+async fn released_database_gives_recorded_responses() {
     // As in a real upgrade, the ensemble exists before the migrations run.
     let (ensemble, backups) = (TestEnsemble::plain_in(&recording().namespace, &test_cluster(), 1).await, tempfile::tempdir().unwrap());
     let (database, recording) = restored().await;
@@ -176,7 +176,7 @@ async fn released_database_shows_what_the_released_build_showed() {
 
 /// Covers the rows that a running server would delete as expired, and those that no endpoint returns.
 #[tokio::test]
-async fn released_database_is_read_whole_by_the_store() {
+async fn store_reads_all_of_released_database() {
     let (database, recording) = restored().await;
     let (store, counts) = (&database.store, row_counts(&database).await);
     let name = EnsembleName::new("test", &recording.namespace, "zk");

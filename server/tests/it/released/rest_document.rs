@@ -81,7 +81,7 @@ fn request_schemas(document: &Value) -> Vec<String> {
 }
 
 #[test]
-fn document_keeps_every_released_path_field_type_and_value() {
+fn openapi_document_has_no_breaking_changes() {
     let today = serde_json::to_value(document()).unwrap();
     for file in RELEASED {
         let breaks = breaks(&released(file), &today);
@@ -90,7 +90,7 @@ fn document_keeps_every_released_path_field_type_and_value() {
 }
 
 #[test]
-fn comparison_finds_each_kind_of_break() {
+fn comparison_detects_each_breaking_change() {
     let old = released(RELEASED[1]);
     let changes = [
         ("/paths/~1api~1v1~1ensembles/post", Value::Null),

@@ -148,7 +148,7 @@ fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
 }
 
 #[test]
-fn every_sample_is_read_and_written_back_unchanged() {
+fn every_sample_round_trips_unchanged() {
     let mut faults = Vec::new();
     for Sample { origin, value, round_trip, .. } in samples() {
         match round_trip(&value) {
@@ -165,7 +165,7 @@ fn every_stored_variant_has_a_sample() {
 }
 
 #[test]
-fn variant_without_a_sample_is_found() {
+fn variant_without_sample_is_detected() {
     // One variant of an externally tagged enum, and one of an internally tagged enum.
     let is_left_out = |sample: &Sample| {
         let part = sample.value.pointer(&sample.pointer).unwrap();
@@ -187,7 +187,7 @@ fn every_stored_field_has_a_sample() {
 
 /// The next test and the `from_key` functions see only the variants in these lists.
 #[test]
-fn lists_of_stored_words_have_every_variant() {
+fn stored_enum_lists_have_every_variant() {
     let missing = [
         missing_variants(&AccountKind::ALL),
         missing_variants(&ActionKind::ALL),
@@ -207,7 +207,7 @@ fn lists_of_stored_words_have_every_variant() {
 }
 
 #[test]
-fn words_and_numbers_in_columns_are_the_released_ones() {
+fn column_keys_match_released_values() {
     let mut today = BTreeSet::new();
     let mut add = |column: &str, keys: &[&str]| today.extend(keys.iter().map(|key| format!("{column} {key}")));
     add("account.kind", &AccountKind::ALL.map(AccountKind::key));

@@ -28,7 +28,7 @@ async fn password_in_place_of_a_digest_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn lockout_is_warned_of_above_a_closed_child() {
+async fn lockout_warning_appears_despite_unreadable_child() {
     let desk = Desk::new("closed-child").await;
     edits(&desk.panel).await;
     let closed = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";

@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_clears_a_parent_in_batches_and_leaves_ephemeral_znodes() {
+async fn command_clears_in_batches_and_skips_ephemerals() {
     let desk = Desk::new("clear").await;
     let fill = [
         "zk.create(root + '/q')",
@@ -28,7 +28,7 @@ async fn command_clears_a_parent_in_batches_and_leaves_ephemeral_znodes() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn page_clears_batch_by_batch_and_leaves_children_that_nobody_saw() {
+async fn page_clears_in_batches_and_keeps_new_children() {
     let desk = Desk::new("clear-page").await;
     edits(&desk.panel).await;
     for below in ["/q", "/q/b", "/q/c", "/q/d"] {
@@ -44,7 +44,7 @@ async fn page_clears_batch_by_batch_and_leaves_children_that_nobody_saw() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn clear_works_beside_a_consumer_and_its_undo_brings_back_no_consumed_item() {
+async fn undo_of_clear_does_not_restore_consumed_items() {
     const ITEMS: usize = 1_500;
     let desk = Desk::new("clear-live").await;
     let fill = format!("for n in range({ITEMS}): t.create(f'{{root}}/q/{{n:04}}')");
@@ -71,7 +71,7 @@ async fn clear_works_beside_a_consumer_and_its_undo_brings_back_no_consumed_item
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn clear_leaves_a_child_whole_while_a_client_writes_to_it() {
+async fn clear_skips_child_that_is_being_written() {
     let desk = Desk::new("clear-busy").await;
     let fill = [
         "for name in ['a', 'busy']: zk.create(f'{root}/q/{name}/payload', makepath=True)",
@@ -96,7 +96,7 @@ async fn clear_leaves_a_child_whole_while_a_client_writes_to_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_succeeds_if_a_consumer_empties_the_parent_between_two_batches() {
+async fn command_succeeds_if_parent_empties_between_batches() {
     let desk = Desk::new("clear-drained").await;
     desk.kazoo(&["for n in range(100): zk.create(f'{root}/q/{n:02}', makepath=True)"]).await;
     let (consumer, queue) = (desk.other().await, desk.at("/q"));
@@ -115,7 +115,7 @@ async fn command_succeeds_if_a_consumer_empties_the_parent_between_two_batches()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_stops_if_every_batch_meets_a_child_that_keeps_changing() {
+async fn command_stops_if_child_keeps_changing() {
     let desk = Desk::new("clear-stuck").await;
     // On a busy machine the worker may pause for a whole batch, and then lose its znode.
     for attempt in 0..5 {
@@ -136,7 +136,7 @@ async fn command_stops_if_every_batch_meets_a_child_that_keeps_changing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn batch_is_taken_from_a_parent_with_over_10_000_children() {
+async fn clear_handles_more_than_10_000_children() {
     let desk = Desk::new("clear-wide").await;
     let fill = "for first in range(0, 11_000, 1_000): t = zk.transaction(); [t.create(f'{root}/q/{n:05}') for n in range(first, first + 1_000)]; t.commit()";
     desk.kazoo(&["zk.create(root + '/q')", fill]).await;

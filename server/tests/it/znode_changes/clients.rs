@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_ephemeral_znode_names_the_client_that_holds_it() {
+async fn ephemeral_znode_shows_owning_client() {
     let desk = Desk::new("clients").await;
     let other = desk.other().await;
     other.create(&desk.at("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
@@ -26,7 +26,7 @@ async fn an_ephemeral_znode_names_the_client_that_holds_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_page_hears_that_its_znode_has_changed_and_gone() {
+async fn page_is_notified_of_znode_change_and_deletion() {
     let desk = Desk::new("followed").await;
     let address = format!("{}/events/znodes{}?path={}", desk.panel.url, desk.address.trim_start_matches("/ensembles"), desk.root);
     let mut stream = Events::of(desk.panel.client.get(address).send().await.unwrap());
@@ -41,7 +41,7 @@ async fn a_page_hears_that_its_znode_has_changed_and_gone() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_lock_names_who_holds_it_and_who_waits() {
+async fn lock_shows_holder_and_waiters() {
     let desk = Desk::new("queue").await;
     let (first, second) = (desk.other().await, desk.other().await);
     first.create(&desk.at("/lock"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
@@ -63,7 +63,7 @@ async fn a_lock_names_who_holds_it_and_who_waits() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_rows_of_a_page_are_watched_as_long_as_it_is_open() {
+async fn rows_are_watched_while_page_is_open() {
     let desk = Desk::new("watched").await;
     for below in ["/a", "/b", "/c", "/c/not-shown"] {
         desk.done("create", json!({ "path": desk.at(below) })).await;

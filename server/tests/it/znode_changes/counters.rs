@@ -38,7 +38,7 @@ async fn copy_move_undo_and_import_keep_sequence_counters() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn counter_that_is_too_large_is_named() {
+async fn unrestorable_counter_is_reported() {
     let desk = Desk::new("large-counter").await;
     let znodes = json!([{ "path": desk.at("/ledgers"), "sequence": 90_000_000 }, { "path": desk.at("/log"), "sequence": 1_200 }]);
     for action in ["import?dryRun=true", "import"] {
@@ -59,7 +59,7 @@ async fn counter_that_is_too_large_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn exported_counter_is_above_every_child_of_a_busy_queue() {
+async fn exported_counter_covers_all_children_of_busy_queue() {
     let desk = Desk::new("busy").await;
     let producer = desk.other().await;
     producer.sync("/").await.unwrap();

@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn markup_in_a_text_area_stays_text() {
+async fn markup_in_text_area_is_escaped() {
     let desk = Desk::new("markup").await;
     edits(&desk.panel).await;
     desk.plant("/a", b"\n&amp;</textarea><b id=injected>").await;
@@ -16,7 +16,7 @@ async fn markup_in_a_text_area_stays_text() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn spaces_around_a_name_belong_to_it() {
+async fn spaces_around_name_are_preserved() {
     let desk = Desk::new("spaces").await;
     edits(&desk.panel).await;
     desk.plant("/blue", b"in use").await;

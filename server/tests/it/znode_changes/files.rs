@@ -26,7 +26,7 @@ impl Desk {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_imports_exports_of_other_tools_and_plain_folders() {
+async fn command_imports_third_party_exports_and_folders() {
     let desk = Desk::new("files").await;
     for parent in ["/zkui", "/solr"] {
         desk.plant(parent, b"stays").await;
@@ -49,7 +49,7 @@ async fn command_imports_exports_of_other_tools_and_plain_folders() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_writes_nothing_of_a_file_with_a_late_mistake() {
+async fn command_imports_nothing_if_last_line_is_invalid() {
     let desk = Desk::new("mistake").await;
     let file = tempfile::NamedTempFile::new().unwrap();
     let good: Vec<String> = (0..1_500).map(|n| format!("{{\"path\":\"/a/{n}\"}}")).collect();
@@ -81,7 +81,7 @@ async fn page_checks_the_same_files_as_the_command() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn export_refuses_names_that_the_file_system_confuses() {
+async fn export_refuses_names_that_collide_on_disk() {
     let desk = Desk::new("case").await;
     desk.plant("/App", b"upper").await;
     let folder = tempfile::tempdir().unwrap();
@@ -110,7 +110,7 @@ async fn page_imports_hidden_digests_with_a_substitute_acl() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn rest_refuses_a_substitute_acl_whose_copies_would_fill_the_memory() {
+async fn rest_refuses_oversized_substitute_acl() {
     let desk = Desk::new("long-substitute").await;
     let znodes: Vec<_> = (0..500).map(|n| json!({ "path": desk.at(&format!("/{n}")), "acl": ["digest:app:x:cdrwa"] })).collect();
     let import = |entries: usize| {

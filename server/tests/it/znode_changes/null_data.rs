@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn null_data_survives_every_way_of_writing() {
+async fn null_data_survives_every_write_path() {
     let desk = Desk::new("null").await;
     desk.kazoo(&["zk.create(root + '/t')", "zk.create(root + '/t/null', None)", "zk.create(root + '/t/empty', b'')"]).await;
     desk.panel.until("the znodes are visible", async || desk.znode("/t/empty").await.0 == 200).await;
@@ -37,7 +37,7 @@ async fn null_data_survives_every_way_of_writing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn import_replaces_null_only_if_the_file_says_that_the_data_is_empty() {
+async fn import_replaces_null_only_with_explicit_empty_data() {
     let desk = Desk::new("older-export").await;
     desk.done("create", json!({ "path": desk.at("/a"), "null": true })).await;
     let import = async |znode: Value| desk.done("import", json!({ "znodes": [znode], "replace": true })).await["replaced"].clone();

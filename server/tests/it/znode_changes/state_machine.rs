@@ -288,7 +288,7 @@ async fn repeat_while_silent(command: impl AsyncFn() -> (i32, String)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn random_changes_leave_the_tree_that_the_model_has() {
+async fn random_changes_match_model() {
     let desk = Desk::watching(test_cluster(), "machine").await;
     desk.plant("/t", b"").await;
     let model = Model::from([("/t".into(), (Some(String::new()), ACLS[0]))]);

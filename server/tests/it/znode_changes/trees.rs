@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_has_a_path_finds_that_and_the_way_there_and_nothing_else() {
+async fn path_scope_exposes_only_subtree_and_ancestors() {
     let desk = Desk::new("paths").await;
     for below in ["/ours", "/ours/a", "/theirs", "/theirs/secret"] {
         desk.done("create", json!({ "path": desk.at(below), "text": "hush" })).await;
@@ -55,7 +55,7 @@ async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_search_goes_through_a_tree_in_pieces_and_finds_names_and_data_once() {
+async fn paginated_search_finds_each_match_once() {
     let desk = Desk::new("found").await;
     let (client, options) = (desk.other().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
     for group in 0..4 {
@@ -91,7 +91,7 @@ async fn a_search_goes_through_a_tree_in_pieces_and_finds_names_and_data_once() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_tree_is_taken_along_as_lines_and_comes_back_whole() {
+async fn tree_round_trips_through_export_and_import() {
     let desk = Desk::new("taken").await;
     let (client, options) = (desk.other().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
     client.create(&desk.at("/binary"), &[0, 255], &options).await.unwrap();
@@ -126,7 +126,7 @@ async fn a_tree_is_taken_along_as_lines_and_comes_back_whole() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_file_is_checked_on_the_page_and_imported_once_it_was_seen() {
+async fn page_previews_file_before_import() {
     let desk = Desk::new("imported").await;
     desk.done("create", json!({ "path": desk.at("/a"), "text": "theirs" })).await;
     edits(&desk.panel).await;
@@ -162,7 +162,7 @@ async fn a_file_is_checked_on_the_page_and_imported_once_it_was_seen() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_trees_are_compared_in_pieces_and_what_differs_is_carried_over() {
+async fn comparison_paginates_and_copies_differences() {
     let desk = Desk::new("compared").await;
     let (client, options) = (desk.other().await, CreateMode::Persistent.with_acls(Acls::anyone_all()));
     for side in ["/one", "/two"] {
@@ -204,7 +204,7 @@ async fn two_trees_are_compared_in_pieces_and_what_differs_is_carried_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_an_acl_hides_is_neither_called_missing_nor_the_same() {
+async fn comparison_reports_branches_hidden_by_acls() {
     let desk = Desk::new("hidden").await;
     for below in ["/one", "/one/a", "/one/a/b", "/two", "/two/a"] {
         desk.done("create", json!({ "path": desk.at(below) })).await;
@@ -220,7 +220,7 @@ async fn what_an_acl_hides_is_neither_called_missing_nor_the_same() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn large_tree_is_planned_from_its_stats_and_too_large_to_copy() {
+async fn large_tree_can_be_deleted_but_not_copied() {
     let desk = Desk::new("large").await;
     desk.kazoo(&["zk.create(root + '/t')", "for n in range(34): zk.create(f'{root}/t/{n}', bytes(1_000_000))"]).await;
     assert!(desk.refused("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copy") })).await.contains("holds more than"));
@@ -230,7 +230,7 @@ async fn large_tree_is_planned_from_its_stats_and_too_large_to_copy() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn comparison_of_a_very_deep_tree_ends() {
+async fn comparison_of_deep_tree_terminates() {
     let desk = Desk::new("deep").await;
     desk.kazoo(&["zk.create(root + '/two')", "for depth in range(451): zk.create(root + '/one' + '/a' * depth)"]).await;
     desk.done("create", json!({ "path": desk.at("/caught-up") })).await;
@@ -248,7 +248,7 @@ async fn comparison_of_a_very_deep_tree_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn znodes_with_large_acls_are_all_exported_and_too_large_to_copy() {
+async fn tree_with_large_acls_can_be_exported_but_not_copied() {
     let desk = Desk::new("large-acls").await;
     let fill = [
         "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('ip', f'10.0.{n // 250}.{n % 250}', read=True) for n in range(2_000)]",
@@ -264,7 +264,7 @@ async fn znodes_with_large_acls_are_all_exported_and_too_large_to_copy() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cursor_whose_ancestors_would_fill_the_memory_is_refused() {
+async fn export_refuses_excessively_deep_cursor() {
     let desk = Desk::new("cursor").await;
     for (levels, expected) in [(1_000, 200), (5_000, 422)] {
         let address = format!("{}/znode/export?path={}&after={}", desk.address, desk.at(""), desk.at(&"/a".repeat(levels)));

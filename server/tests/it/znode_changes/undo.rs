@@ -44,7 +44,7 @@ async fn undo_refuses_failed_change() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn undo_stored_without_czxid_goes_by_the_time_of_creation() {
+async fn undo_without_czxid_falls_back_to_creation_time() {
     let desk = Desk::new("released-undo").await;
     let mut changes = Vec::new();
     for below in ["/kept", "/recreated"] {
@@ -59,7 +59,7 @@ async fn undo_stored_without_czxid_goes_by_the_time_of_creation() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn change_refuses_znode_that_was_recreated_since_it_was_read() {
+async fn change_refuses_znode_recreated_since_read() {
     let desk = Desk::new("stale").await;
     edits(&desk.panel).await;
     desk.done("create", json!({ "path": desk.at("/leader"), "text": "old" })).await;
@@ -84,7 +84,7 @@ async fn change_refuses_znode_that_was_recreated_since_it_was_read() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn undo_on_the_page_leads_to_a_znode_that_exists() {
+async fn undo_redirects_to_existing_znode() {
     let desk = Desk::new("after-undo").await;
     edits(&desk.panel).await;
     desk.plant("/old", b"").await;
@@ -97,7 +97,7 @@ async fn undo_on_the_page_leads_to_a_znode_that_exists() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plan_says_whether_an_undo_is_kept() {
+async fn plan_reports_whether_undo_is_available() {
     let desk = Desk::new("promise").await;
     edits(&desk.panel).await;
     let hidden = "zk.create(root + '/hidden', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])";
@@ -111,7 +111,7 @@ async fn plan_says_whether_an_undo_is_kept() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn change_is_refused_if_the_promised_undo_cannot_be_kept() {
+async fn change_is_refused_if_planned_undo_is_unavailable() {
     let desk = Desk::new("broken-promise").await;
     edits(&desk.panel).await;
     desk.done("create", json!({ "path": desk.at("/a") })).await;
@@ -124,7 +124,7 @@ async fn change_is_refused_if_the_promised_undo_cannot_be_kept() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn undo_of_a_large_copy_deletes_nothing_if_it_has_a_new_child() {
+async fn undo_of_large_copy_refuses_new_child() {
     let desk = Desk::new("new-child").await;
     desk.kazoo(&["zk.create(root + '/t')", "t = zk.transaction()", "for n in range(1100): t.create(f'{root}/t/{n}')", "t.commit()"]).await;
     let copied = desk.done("copy", json!({ "path": desk.at("/t"), "to": desk.at("/copy") })).await;
@@ -134,7 +134,7 @@ async fn undo_of_a_large_copy_deletes_nothing_if_it_has_a_new_child() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn undo_of_a_move_does_not_hand_out_numbers_again() {
+async fn undo_of_move_does_not_reuse_sequence_numbers() {
     let desk = Desk::new("moved-back").await;
     desk.plant("/old", b"").await;
     let moved = desk.done("move", json!({ "path": desk.at("/old"), "to": desk.at("/new") })).await;
@@ -144,7 +144,7 @@ async fn undo_of_a_move_does_not_hand_out_numbers_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn rest_and_command_delete_no_child_that_was_recreated_since_the_dry_run() {
+async fn delete_refuses_child_recreated_since_dry_run() {
     let desk = Desk::new("newest").await;
     for below in ["/election", "/election/leader"] {
         desk.done("create", json!({ "path": desk.at(below) })).await;
@@ -162,7 +162,7 @@ async fn rest_and_command_delete_no_child_that_was_recreated_since_the_dry_run()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn rest_refuses_a_deletion_that_needs_an_undo_and_would_have_none() {
+async fn delete_is_refused_if_required_undo_is_unavailable() {
     let desk = Desk::new("needs-undo").await;
     desk.kazoo(&["zk.create(root + '/a', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])"]).await;
     assert!(desk.refused("delete", json!({ "path": desk.at("/a"), "needsUndo": true })).await.contains("hides data or digests"));

@@ -3,7 +3,7 @@
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_znode_is_written_with_the_version_that_was_read_and_undone_as_long_as_nobody_wrote_since() {
+async fn write_and_undo_check_the_version() {
     let desk = Desk::new("written").await;
     let (path, other) = (desk.at("/a"), desk.other().await);
     let created = desk.done("create", json!({ "path": path, "text": "one" })).await;
@@ -38,7 +38,7 @@ async fn a_znode_is_written_with_the_version_that_was_read_and_undone_as_long_as
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_subtree_goes_once_its_count_was_seen_and_comes_back_whole() {
+async fn subtree_delete_needs_count_and_can_be_undone() {
     let desk = Desk::new("subtree").await;
     for below in ["/t", "/t/a", "/t/a/b", "/t/c"] {
         desk.done("create", json!({ "path": desk.at(below), "text": below, "acl": ["world:anyone:cdrwa", "ip:10.0.0.0/8:r"] })).await;
@@ -57,7 +57,7 @@ async fn a_subtree_goes_once_its_count_was_seen_and_comes_back_whole() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_copy_has_data_and_acls_and_a_move_leaves_nothing_behind() {
+async fn copy_keeps_source_and_move_removes_it() {
     let desk = Desk::new("copied").await;
     for below in ["/from", "/from/a", "/from/b"] {
         desk.done("create", json!({ "path": desk.at(below), "text": below })).await;
@@ -74,7 +74,7 @@ async fn a_copy_has_data_and_acls_and_a_move_leaves_nothing_behind() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_others_keep_needs_its_name_and_what_zookeeper_keeps_is_never_touched() {
+async fn ephemeral_and_reserved_znodes_are_protected() {
     let desk = Desk::new("kept").await;
     let (held, other) = (desk.at("/held"), desk.other().await);
     other.create(&held, b"mine", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
@@ -94,7 +94,7 @@ async fn what_others_keep_needs_its_name_and_what_zookeeper_keeps_is_never_touch
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn znodes_are_created_in_every_mode_and_what_is_wrong_names_its_field() {
+async fn create_supports_modes_and_names_invalid_fields() {
     let desk = Desk::new("modes").await;
     let numbered = desk.done("create", json!({ "path": desk.at("/n-"), "mode": "sequential" })).await;
     assert_eq!(numbered["path"], format!("{}0000000000", desk.at("/n-")));
@@ -118,7 +118,7 @@ async fn znodes_are_created_in_every_mode_and_what_is_wrong_names_its_field() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_acl_is_changed_with_everything_below_it_and_digests_stay_hidden() {
+async fn recursive_acl_change_keeps_digests_masked() {
     let desk = Desk::new("acl").await;
     desk.done("create", json!({ "path": desk.at("/a"), "acl": ["world:anyone:cdrwa", "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r"] })).await;
     desk.done("create", json!({ "path": desk.at("/a/b") })).await;
@@ -138,7 +138,7 @@ async fn an_acl_is_changed_with_everything_below_it_and_digests_stay_hidden() {
 /// ZooKeeper has no `setACL` in transactions, so each is a separate write that can fail.
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_change_that_ends_half_way_says_how_far_it_got_and_that_part_is_undone() {
+async fn partial_change_reports_progress_and_can_be_undone() {
     let desk = Desk::new("part").await;
     desk.done("create", json!({ "path": desk.at("/a") })).await;
     desk.done("create", json!({ "path": desk.at("/a/b"), "acl": ["world:anyone:r"] })).await;
@@ -155,7 +155,7 @@ async fn a_change_that_ends_half_way_says_how_far_it_got_and_that_part_is_undone
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_page_whose_znode_was_written_meanwhile_keeps_what_was_typed_and_shows_both_changes() {
+async fn write_conflict_keeps_input_and_shows_both_edits() {
     let desk = Desk::new("conflict").await;
     let path = desk.at("/settings");
     desk.done("create", json!({ "path": path, "text": "a=1\nb=2\nc=3\nd=4\ne=5\n" })).await;
@@ -183,7 +183,7 @@ async fn a_page_whose_znode_was_written_meanwhile_keeps_what_was_typed_and_shows
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_quota_is_set_counted_by_the_servers_changed_and_taken_away() {
+async fn quota_can_be_set_changed_and_removed() {
     let desk = Desk::new("quota").await;
     let (top, below) = (desk.at("/q"), desk.at("/q/a"));
     for path in [&top, &below] {
@@ -213,7 +213,7 @@ async fn a_quota_is_set_counted_by_the_servers_changed_and_taken_away() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_secrets_nothing_is_kept_and_so_nothing_can_be_undone() {
+async fn secret_data_is_not_stored_for_undo() {
     let desk = Desk::new("secret").await;
     let client = desk.other().await;
     // The test configuration lists `/secrets` as secret.

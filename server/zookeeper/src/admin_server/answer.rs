@@ -134,20 +134,20 @@ mod tests {
     }
 
     #[test]
-    fn the_voting_view_names_the_participants() {
+    fn voting_view_lists_participants() {
         assert_eq!(voting_view(fixture!("3.8.0.voting_view.json")).unwrap(), Some(vec![1, 2, 3]));
         assert_eq!(voting_view(fixture!("not-serving.voting_view.json")).unwrap(), None);
     }
 
     #[test]
-    fn the_configuration_names_the_directories_and_four_settings() {
+    fn configuration_has_directories_and_settings() {
         let told = conf(fixture!("3.8.0-leader.configuration.json")).unwrap().unwrap();
         assert_eq!(told.directories, Directories::new("/var/lib/zookeeper/s2/data", "/var/lib/zookeeper/s2/datalog"));
         assert_eq!(told.settings, [Some(2_000), Some(0), Some(4_000), Some(40_000), None, None]);
     }
 
     #[test]
-    fn monitor_tells_what_mntr_tells() {
+    fn monitor_parses_like_mntr() {
         let mntr = monitor(fixture!("3.8.0-leader.monitor.json")).unwrap().unwrap();
         assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.data_size), (Some(3), Some(2), Some(224_633_983)));
         let prometheus = monitor(fixture!("3.9.4-leader.monitor.json")).unwrap().unwrap();
@@ -158,19 +158,19 @@ mod tests {
     }
 
     #[test]
-    fn the_page_about_a_null_pointer_means_not_serving() {
+    fn null_pointer_page_means_not_serving() {
         assert_eq!(monitor(fixture!("not-serving.monitor.html")).unwrap(), None);
     }
 
     #[test]
-    fn server_stats_stand_in_for_srvr() {
+    fn server_stats_parses_like_srvr() {
         let Answer::Serving { mode, srvr } = server_stats(fixture!("3.9.4-follower.server_stats.json")).unwrap() else { panic!() };
         assert_eq!((mode, srvr.version.as_str(), srvr.zxid), (Mode::Follower, "3.9.4", Zxid(0x1_0003_0d70)));
         assert_eq!(server_stats(fixture!("not-serving.server_stats.json")).unwrap(), Answer::NotServing);
     }
 
     #[test]
-    fn an_unknown_command_and_another_program_are_errors() {
+    fn unknown_command_and_non_json_are_errors() {
         assert!(matches!(voting_view(br#"{"error":"Unknown command: voting_view"}"#), Err(AdminError::Said(_))));
         assert!(matches!(voting_view(b"hello"), Err(AdminError::Foreign(_))));
     }

@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn one_stream_takes_one_request_after_the_other() {
+    async fn stream_can_be_reused() {
         let (mut ours, mut theirs) = duplex(256);
         for body in ["content-length: 2\r\n\r\n{}", "transfer-encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n", "content-length: 2\r\n\r\n{}"]
         {
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_port_that_says_nothing_is_left_after_the_limit() {
+    async fn unresponsive_port_times_out() {
         let (ours, _theirs) = duplex(256);
         assert!(matches!(get(ours, "monitor", Duration::from_millis(50)).await, Err(AdminError::Silent(_))));
     }

@@ -11,7 +11,7 @@ fn read(text: &str) -> Result<bool, PemFault> {
 }
 
 #[test]
-fn an_authority_alone_says_whom_to_believe_and_a_key_who_one_is() {
+fn client_certificate_is_detected_by_its_key() {
     assert_eq!(read(AUTHORITY), Ok(false));
     assert_eq!(read(CLIENT), Ok(true));
     assert_eq!(read(&CLIENT.replace('\n', "\r\n")), Ok(true), "as a browser sends it");
@@ -20,7 +20,7 @@ fn an_authority_alone_says_whom_to_believe_and_a_key_who_one_is() {
 }
 
 #[test]
-fn what_cannot_be_used_says_why() {
+fn unusable_pem_reports_the_cause() {
     let (certificates, key) = CLIENT.split_at(CLIENT.rfind("Bag Attributes").unwrap());
     let own = &certificates[..certificates.rfind("Bag Attributes").unwrap_or_default()];
     assert_eq!(read(""), Err(PemFault::NoAuthority));

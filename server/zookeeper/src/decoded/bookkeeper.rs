@@ -54,7 +54,7 @@ mod tests {
 
     /// Both written by BookKeeper 4.16.6.
     #[test]
-    fn a_ledger_is_told_with_its_time_and_without_its_password() {
+    fn ledger_shows_time_and_masks_password() {
         let binary = hex::decode(include_str!("fixtures/bookkeeper-3.hex").trim()).unwrap();
         for bytes in [binary.as_slice(), include_bytes!("fixtures/bookkeeper-2.txt")] {
             let told = decoded("/ledgers/00/0000/L0005", bytes).unwrap();

@@ -78,7 +78,7 @@ mod tests {
     const MERGE: &str = include_str!("fixtures/clickhouse-merge.txt");
 
     #[test]
-    fn an_entry_keeps_its_lines_and_explains_its_parts() {
+    fn entry_explains_part_names() {
         let told = entry("/a", MERGE.as_bytes()).unwrap();
         assert!(told.contains("merge (MERGE_PARTS)\n  202311_0_4_1 (partition 202311, blocks 0 to 4, level 1)\n"), "{told}");
         assert_eq!(told.lines().count(), MERGE.lines().count());
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_header_is_read_whole_or_not_at_all() {
+    fn header_needs_exact_length() {
         let bytes = hex::decode(include_str!("fixtures/clickhouse-part.hex").trim()).unwrap();
         let told = header("/a", &bytes).unwrap();
         assert!(told.contains("0e0f\nnum_compressed_files: 130\nnum_uncompressed_files: 5\nhash_of_all_files: 1011"), "{told}");

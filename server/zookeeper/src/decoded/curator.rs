@@ -46,14 +46,14 @@ mod tests {
 
     /// The samples were written by Curator 5.7.1.
     #[test]
-    fn an_instance_has_the_date_of_its_registration() {
+    fn instance_shows_registration_date() {
         let told = instance("/a", include_bytes!("fixtures/curator-instance.json")).unwrap();
         assert!(told.contains("registrationTimeUTC: 1700000000000 (2023-11-14 22:13:20 UTC)\n"), "{told}");
         assert_eq!(instance("/a", br#"{"name":"a","id":"b"}"#), None);
     }
 
     #[test]
-    fn items_are_read_only_where_all_are_whole() {
+    fn truncated_queue_is_not_decoded() {
         let bytes = hex::decode(include_str!("fixtures/curator-queue.hex").trim()).unwrap();
         assert_eq!(queue("/a", &bytes).as_deref(), Some("item: order 7\nitem (Java): order 8\nitem (hex): 00ff\n"));
         assert!((0..bytes.len()).all(|end| queue("/a", &bytes[..end]).is_none()));

@@ -31,14 +31,14 @@ mod tests {
 
     /// The samples were written by Druid 30.0.0.
     #[test]
-    fn a_size_has_a_unit_and_is_not_taken_for_a_time() {
+    fn sizes_get_a_unit_not_a_date() {
         let told = decoded("/druid/announcements/a:8083", include_bytes!("fixtures/druid-announcement.json")).unwrap();
         assert!(told.contains("maxSize: 2000000000000 (1.8 TiB)\n"), "{told}");
         assert_eq!(decoded("/announcements/a", br#"{"name":"a"}"#), None);
     }
 
     #[test]
-    fn both_types_of_a_data_node_are_kept() {
+    fn data_node_keeps_duplicate_type_fields() {
         let told = decoded("/druid/internal-discovery/HISTORICAL/a:8083", include_bytes!("fixtures/druid-node.json")).unwrap();
         for line in ["    type: dataNodeService\n", "    type: historical\n", "  tlsPort: -1 (none)\n"] {
             assert!(told.contains(line), "{told}");

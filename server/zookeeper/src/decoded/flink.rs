@@ -29,7 +29,7 @@ mod tests {
 
     /// Written by Java 17, with the two calls that Flink makes.
     #[test]
-    fn a_leader_has_an_address_and_a_session() {
+    fn leader_shows_address_and_session() {
         let bytes = hex::decode(include_str!("fixtures/flink.hex").trim()).unwrap();
         let path = "/flink/default/leader/rest_server/connection_info";
         let told = "leaderAddress: http://jobmanager:8081\nleaderSessionID: 3f2b8c1e-5d4a-4e6f-9a7b-0c1d2e3f4a5b\n";

@@ -29,7 +29,7 @@ mod tests {
     const ACTIVE: &str = include_str!("fixtures/hadoop.hex");
 
     #[test]
-    fn the_active_name_node_is_told_by_its_names_and_ports() {
+    fn active_name_node_shows_names_and_ports() {
         let bytes = hex::decode(ACTIVE.trim()).unwrap();
         let told = "nameserviceId: mycluster\nnamenodeId: nn1\nhostname: namenode-0\nport: 8020\nzkfcPort: 8019\n";
         assert_eq!(decoded("/hadoop-ha/mycluster/ActiveBreadCrumb", &bytes).as_deref(), Some(told));
@@ -37,7 +37,7 @@ mod tests {
     }
 
     #[test]
-    fn so_is_the_active_resource_manager() {
+    fn active_resource_manager_shows_ids() {
         let told = decoded("/yarn-leader-election/yarn/ActiveStandbyElectorLock", b"\n\x04yarn\x12\x03rm1");
         assert_eq!(told.as_deref(), Some("clusterId: yarn\nrmId: rm1\n"));
     }

@@ -79,7 +79,7 @@ mod tests {
 
     /// The samples were written by HBase 2.6.4.
     #[test]
-    fn servers_and_tables_are_told_by_name() {
+    fn servers_and_tables_show_field_names() {
         assert_eq!(
             told("/hbase/master", include_str!("fixtures/hbase-master.hex")),
             "writer: master:16000\nmaster\n  host_name: hbase-master-0.hbase\n  port: 16000\n  \
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_of_an_unknown_znode_is_told_by_numbers_and_a_broken_one_not_at_all() {
+    fn unknown_schema_uses_numbers_and_corrupt_data_fails() {
         assert_eq!(decoded("/hbase/new", b"PBUF\x08\x05").as_deref(), Some("1: 5\n"));
         for broken in [&b"PBUF\x08"[..], b"\xff\0\0\0\x05abcdePBU", b"\xff\xff\xff\xff\xffPBUF", b"\xff\0\0", b"PBUF", b""] {
             assert_eq!(decoded("/hbase/master", broken), None, "{broken:?}");

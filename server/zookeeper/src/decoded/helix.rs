@@ -40,7 +40,7 @@ mod tests {
 
     /// The samples were written by Helix 1.3.1.
     #[test]
-    fn segments_have_a_line_each_and_replicas_are_counted() {
+    fn segments_show_rows_and_replica_counts() {
         let view = decoded("/pinot/EXTERNALVIEW/orders_OFFLINE", include_bytes!("fixtures/helix-view.json")).unwrap();
         let told = "mapFields (replicas: 1 ERROR, 3 ONLINE)\n  orders_0: {Server_a_8098: ONLINE, Server_b_8098: ONLINE}\n";
         assert!(view.contains(told), "{view}");
@@ -49,13 +49,13 @@ mod tests {
     }
 
     #[test]
-    fn a_live_instance_names_its_session() {
+    fn live_instance_shows_session_id() {
         let told = decoded("/pinot/LIVEINSTANCES/Server_a_8098", include_bytes!("fixtures/helix-live.json")).unwrap();
         assert!(told.contains("(ZooKeeper session 0x100000a1b2c0003)\n"), "{told}");
     }
 
     #[test]
-    fn only_times_have_dates() {
+    fn only_time_fields_get_dates() {
         let record = br#"{"id":"a","simpleFields":{"end.time":"1700000000000","size":"1700000000000"},"mapFields":{},"listFields":{}}"#;
         assert!(decoded("/a", record).unwrap().contains("22:13:20 UTC)\n  size: 1700000000000\n"));
         assert_eq!(decoded("/pinot/IDEALSTATES/a", br#"{"id":"a"}"#), None);

@@ -28,14 +28,14 @@ mod tests {
 
     /// The samples were written by Java 17.
     #[test]
-    fn texts_and_numbers_are_told_as_such() {
+    fn strings_and_numbers_show_plain_values() {
         assert_eq!(told(include_str!("fixtures/java-string.hex")), "192.168.1.1\n");
         assert_eq!(told(include_str!("fixtures/java-long.hex")), "42\n");
         assert_eq!(told(include_str!("fixtures/java-date.hex")), "java.util.Date\n  1700000000000 (2023-11-14 22:13:20 UTC)\n");
     }
 
     #[test]
-    fn objects_are_told_by_class_and_field() {
+    fn objects_show_class_and_fields() {
         assert_eq!(
             told(include_str!("fixtures/java-broker.hex")),
             "example.Broker\n  id: 7\n  load: 0.5\n  up: true\n  again: kafka-0\n  host: kafka-0\n  level: HIGH\n  nothing: null\n  \
@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_of_flink_is_told_by_its_address() {
+    fn flink_leader_shows_address() {
         let told = told(include_str!("fixtures/java-flink.hex"));
         assert!(told.starts_with("akka.tcp://flink@jobmanager:6123/user/rpc/dispatcher_1\njava.util.UUID\n"), "{told}");
     }

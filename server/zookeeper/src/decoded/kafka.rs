@@ -33,7 +33,7 @@ mod tests {
 
     /// The samples were written by Kafka 3.9.0.
     #[test]
-    fn a_broker_and_the_controller_have_dates() {
+    fn broker_and_controller_show_dates() {
         let broker = decoded("/kafka/brokers/ids/1", include_bytes!("fixtures/kafka-broker.json")).unwrap();
         assert!(broker.contains("endpoints: [PLAINTEXT://kafka-1:9092]\n") && broker.contains(" UTC)\n"), "{broker}");
         let controller = decoded("/controller", include_bytes!("fixtures/kafka-controller.json")).unwrap();
@@ -41,20 +41,20 @@ mod tests {
     }
 
     #[test]
-    fn partitions_have_a_line_each_in_order() {
+    fn partitions_are_listed_in_order() {
         let topic = decoded("/brokers/topics/controller", include_bytes!("fixtures/kafka-topic.json")).unwrap();
         let partitions: String = (0..12).map(|id| format!("  {id}: [{}, {}]\n", id % 3, (id + 1) % 3)).collect();
         assert!(topic.contains(&format!("partitions (12)\n{partitions}")), "{topic}");
     }
 
     #[test]
-    fn a_partition_without_a_leader_says_so() {
+    fn missing_leader_is_annotated() {
         let state = decoded("/brokers/topics/a/partitions/0/state", include_bytes!("fixtures/kafka-state.json")).unwrap();
         assert!(state.contains("leader: -1 (none)\n") && state.contains("isr: [2] (1 in sync)\n"), "{state}");
     }
 
     #[test]
-    fn both_path_and_fields_must_fit() {
+    fn path_and_fields_must_both_match() {
         assert_eq!(decoded("/a", include_bytes!("fixtures/kafka-controller.json")), None);
         assert_eq!(decoded("/controller", br#"{"version":"brokerid timestamp"}"#), None);
     }

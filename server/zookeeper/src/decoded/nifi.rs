@@ -45,14 +45,14 @@ mod tests {
     }
 
     #[test]
-    fn entries_have_a_line_each() {
+    fn state_shows_one_line_per_entry() {
         let told = "state (3)\n  listing.timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n  id.0: /in/ü中😀.csv\n  cursor: null\n";
         assert_eq!(decoded(PATH, &sample()).as_deref(), Some(told));
         assert_eq!(decoded(PATH, &[1, 0, 0, 0, 0]).as_deref(), Some("state (0)\n"));
     }
 
     #[test]
-    fn path_count_and_length_must_fit() {
+    fn path_count_and_length_must_match() {
         assert_eq!(decoded("/nifi/a", &sample()), None);
         assert_eq!(decoded(PATH, &[sample(), vec![0]].concat()), None);
         assert_eq!(decoded(PATH, &[1, 0xff, 0xff, 0xff, 0xff, 0, 0]), None);

@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_told_beside_its_milliseconds() {
+    fn timestamp_shows_millis_and_date() {
         let told = Some("1700000000000 (2023-11-14 22:13:20 UTC)\n".to_owned());
         assert_eq!(time("/a", b"1700000000000\n"), told);
         assert_eq!(time("/a", &1_700_000_000_000_i64.to_be_bytes()), told);
@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn a_counter_is_told_and_a_hash_is_not() {
+    fn counter_is_decoded_but_hash_is_not() {
         assert_eq!(number("/a", &7_u32.to_be_bytes()).as_deref(), Some("7\n"));
         assert_eq!(number("/a", &70_000_u64.to_be_bytes()).as_deref(), Some("70000\n"));
         for other in [&[0x1f; 4][..], &[0x1f; 8], &7_u64.to_le_bytes(), &[0, 0, 1], b""] {

@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn empty_and_repeated_fields_are_kept() {
+    fn outline_keeps_empty_and_duplicate_fields() {
         let json = Json::with(br#"{"a":{},"a":null,"":"","b":{"c":[1.0,-2,"x, y","null",{"d":true}]}}"#, &[]).unwrap();
         let told = "a: {}\na: null\n\"\": \"\"\nb\n  c: [1.0, -2, \"x, y\", \"null\", {d: true}]\n";
         assert_eq!(outline(&json, &|_, _| Style::Time).as_deref(), Some(told));

@@ -82,13 +82,13 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_continued_but_comments_are_not() {
+    fn entries_continue_but_comments_do_not() {
         let text = b"! note\\\na\\ b : 1,\\\r\n   #2\rc 3\\t4\nd\ne==\\";
         assert_eq!(decoded("/a.properties", text).as_deref(), Some("a b = 1,#2\nc = 3\t4\nd = \"\"\ne = =\n"));
     }
 
     #[test]
-    fn other_text_is_left_alone() {
+    fn other_text_is_not_decoded() {
         for other in ["a.b=1", "A=1\nB=2", "a.b: 1\nc: 2", "[a]\nb.c=1\nd=2", "a.b=\\u12\nc=1", "two words", ""] {
             assert_eq!(decoded("/a", other.as_bytes()), None, "{other}");
         }

@@ -38,7 +38,7 @@ mod tests {
 
     /// The samples follow the public schema, `MLDataFormats.proto`.
     #[test]
-    fn a_topic_and_a_subscription_are_told_by_name() {
+    fn topic_and_subscription_show_field_names() {
         let topic = decoded("/managed-ledgers/public/default/persistent/orders", b"\n\x09\x08\x05\x10\x07\x18\x80\x01\x20\0");
         assert_eq!(topic.as_deref(), Some("ledgerInfo\n  ledgerId: 5\n  entries: 7\n  size: 128\n  timestamp: 0\n"));
         let cursor = decoded("/managed-ledgers/public/default/persistent/orders/billing", b"\x08\x06\x10\x05\x18\x03");

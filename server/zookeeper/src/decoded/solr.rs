@@ -40,7 +40,7 @@ mod tests {
 
     /// The samples were written by SolrJ 9.7.0.
     #[test]
-    fn replicas_have_a_line_each() {
+    fn state_shows_one_line_per_replica() {
         let sample = include_bytes!("fixtures/solr-state.json");
         let told = decoded("/solr/collections/books/state.json", sample).unwrap();
         assert!(told.contains("      replicas (2)\n        core_node1: {"), "{told}");
@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_has_the_url_of_its_core() {
+    fn leader_shows_core_url() {
         let told = decoded("/collections/books/leaders/shard1/leader", include_bytes!("fixtures/solr-leader.json")).unwrap();
         assert!(told.contains("core: books_shard1_replica_n1 (http://solr-1:8983/solr/books_shard1_replica_n1)\n"), "{told}");
     }

@@ -48,14 +48,14 @@ fn seen() -> Vec<(DataFormat, &'static str, Vec<u8>)> {
 }
 
 #[test]
-fn every_sample_reaches_its_own_decoder() {
+fn samples_are_detected_as_their_format() {
     for (format, path, bytes) in seen() {
         assert_eq!(decoded(path, &bytes).map(|(format, _)| format), Some(format), "{path}");
     }
 }
 
 #[test]
-fn no_field_of_json_is_hidden_at_any_level() {
+fn json_decoders_hide_no_fields() {
     for (_, path, sample) in TEXTS.iter().filter(|(.., sample)| sample.starts_with('{')) {
         let sample = sample.replace("{ }", "{}").replace('{', r#"{"added":7,"#).replace(",}", "}");
         let (_, text) = decoded(path, sample.as_bytes()).unwrap();
@@ -65,7 +65,7 @@ fn no_field_of_json_is_hidden_at_any_level() {
 }
 
 #[test]
-fn what_is_broken_anywhere_is_read_as_far_as_it_goes_or_not_at_all() {
+fn corrupt_samples_give_bounded_output() {
     let mut random = StdRng::seed_from_u64(19);
     let seen = seen();
     for _ in 0..50_000 {
@@ -86,7 +86,7 @@ fn what_is_broken_anywhere_is_read_as_far_as_it_goes_or_not_at_all() {
 }
 
 #[test]
-fn bytes_by_chance_stay_hex() {
+fn random_bytes_are_not_decoded() {
     let mut random = StdRng::seed_from_u64(19);
     for _ in 0..20_000 {
         let bytes: Vec<u8> = (0..random.random_range(9..200)).map(|_| random.random()).collect();
@@ -95,7 +95,7 @@ fn bytes_by_chance_stay_hex() {
 }
 
 #[test]
-fn every_field_of_a_message_is_told() {
+fn protobuf_shows_every_field() {
     let mut random = StdRng::seed_from_u64(19);
     for _ in 0..2_000 {
         let (mut bytes, mut told) = (Vec::new(), String::new());
@@ -112,7 +112,7 @@ fn every_field_of_a_message_is_told() {
 }
 
 #[test]
-fn what_is_nested_without_end_is_opened_so_far() {
+fn protobuf_nesting_is_limited() {
     let mut message = b"\x0a\x05hello\x10\x01".to_vec();
     for _ in 0..5_000 {
         let length = message.len();
@@ -127,7 +127,7 @@ fn what_is_nested_without_end_is_opened_so_far() {
 }
 
 #[test]
-fn so_are_objects_inside_of_objects() {
+fn java_nesting_is_limited() {
     // Each pair has the outermost value, then the repeated inner one, which refers back to the outer value's class.
     let array = (&b"\x75\x72\0\x13[Ljava.lang.Object;12345678\x02\0\0\x78\x70\0\0\0\x01"[..], &b"\x75\x71\0\x7e\0\0\0\0\0\x01"[..]);
     let object = (&b"\x73\x72\0\x01a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..], &b"\x73\x71\0\x7e\0\0"[..]);
@@ -142,7 +142,7 @@ fn so_are_objects_inside_of_objects() {
 }
 
 #[test]
-fn long_data_is_cut_and_says_so() {
+fn long_output_is_truncated_with_marker() {
     let texts = [b"\xac\xed\0\x05".as_slice(), &b"\x74\0\x05hello".repeat(100_000)].concat();
     let fields = [b"PBUF".as_slice(), &b"\x0a\x05hello".repeat(100_000)].concat();
     let items = [b"\0\x01\0\x01".as_slice(), &b"\x01\0\0\0\x01a".repeat(100_000), b"\x02"].concat();

@@ -59,7 +59,7 @@ mod tests {
     const TOLD: &str = "dubbo://10.0.0.7:20880/com.example.Orders\n  application: shop\n  methods: find,save\n  timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n";
 
     #[test]
-    fn a_provider_is_told_by_its_address_and_parameters() {
+    fn provider_shows_base_url_and_parameters() {
         let path = format!("/dubbo/com.example.Orders/providers/{PROVIDER}");
         for unasked in [&b""[..], b"10.0.0.7"] {
             assert_eq!(of_name(&path, unasked).as_deref(), Some(TOLD));
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_encoded_url_stays_as_it_is() {
+    fn other_text_is_not_decoded() {
         for other in ["http://a/b?c=d", "a%20b", "a%3A%2F%2Fb%2", "a%3A%2F%2F%ff", "a b%3A%2F%2F", "100%", ""] {
             assert_eq!(of_data("/a", other.as_bytes()), None, "{other}");
         }

@@ -69,13 +69,13 @@ mod tests {
     }
 
     #[test]
-    fn entities_and_mixed_text_stay_as_written() {
+    fn entities_and_mixed_content_are_preserved() {
         let told = decoded("/a", "\u{feff}<!DOCTYPE a [<!ENTITY e \"x\">]><a>ü &e; <b> <![CDATA[<c>]]></b>\n end</a>".as_bytes());
         assert_eq!(told.as_deref(), Some("<!DOCTYPE a [<!ENTITY e \"x\">]>\n<a>\n  ü &e;\n  <b> <![CDATA[<c>]]></b>\n  end\n</a>\n"));
     }
 
     #[test]
-    fn what_is_no_document_stays_text() {
+    fn malformed_xml_is_not_decoded() {
         for other in ["<none>", "<a></b>", "<a/><b/>", "<a/>b", "</a>", "<a b/>", "<1/>", "<!-- a -->", "a<b/>", ""] {
             assert_eq!(decoded("/a", other.as_bytes()), None, "{other}");
         }

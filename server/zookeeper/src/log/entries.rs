@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stack_trace_stays_with_its_line_and_explains_it() {
+    fn stack_trace_joins_entry_and_identifies_fault() {
         let first = read(include_str!("../fixtures/log/disk-full.txt")).remove(0);
         assert_eq!((first.level, first.at().clock().as_str()), (LogLevel::Error, "09:58:52"));
         assert!(first.message().starts_with("Unexpected exception, exiting abnormally\njava.io.IOException"), "{first:?}");
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn levels_are_found_in_other_layouts_and_keys_are_not_shown() {
+    fn other_layouts_give_levels_and_keys_are_masked() {
         let log = "\x1b[38;5;6mzookeeper \x1b[38;5;3mWARN \x1b[0m ==> anonymous\n{\"level\":\"ERROR\"}\n[2026-12-21 09:58:52,943] DEBUG no ERROR\nplain";
         let levels: Vec<_> = read(log).iter().map(|entry| entry.level.key()).collect();
         assert_eq!(levels, ["warn", "error", "debug", "info"]);
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn json_lines_are_read_by_their_fields() {
+    fn json_lines_are_parsed_by_field() {
         let words = "one two three four five six seven eight nine ten eleven twelve";
         let log = [
             format!(
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn any_text_gives_entries_in_order_and_loses_no_word() {
+    fn random_text_gives_ordered_complete_entries() {
         let mut random = StdRng::seed_from_u64(20);
         let pieces = ["\n", "\n\tat ", "WARN", " ", "é", "@1] - ", "\x1b[0m", "\u{202e}", "\0", "a.IOException", "词"];
         for _ in 0..2_000 {

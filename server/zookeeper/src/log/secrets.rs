@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn secrets_are_masked_and_other_lines_stay() {
+    fn only_secrets_are_masked() {
         for line in [
             "ssl.keyStore.password=open hunter2",
             "+ export ZOO_SERVER_PASSWORDS='hunter2'",

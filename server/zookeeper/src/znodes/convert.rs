@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_acl_goes_out_as_it_came_in() {
+    fn acl_conversion_round_trips() {
         for text in ["world:anyone:cdrwa", "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw", "ip:10.0.0.0/8:d"] {
             assert_eq!(acl(&client_acl(&text.parse().unwrap())).to_string(), text);
         }

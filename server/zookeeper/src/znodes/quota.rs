@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quota_is_kept_at_the_path_of_its_znode() {
+    fn quota_path_mirrors_znode_path() {
         let [limits, used] = records(&path("/app/orders"));
         assert_eq!(limits.as_str(), "/zookeeper/quota/app/orders/zookeeper_limits");
         assert_eq!([&limits, &used, &kept_at(&path("/app/orders"))].map(owner), [(); 3].map(|()| Some(path("/app/orders"))));
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn records_of_every_server_are_read() {
+    fn old_and_new_record_formats_parse() {
         let limits = |text: &str| read(text.as_bytes()).into_iter().map(|(limit, most)| (limit.key(), most)).collect::<Vec<_>>();
         assert_eq!(limits("count=5,bytes=-1"), [("znodes", 5)]);
         assert_eq!(limits("count=-1,bytes=9=;byteHardLimit=10;countHardLimit=7\n"), [("bytes", 9), ("hardBytes", 10), ("hardZnodes", 7)]);
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read_again_and_by_old_servers_too() {
+    fn limits_round_trip_and_parse_on_old_servers() {
         let mut random = StdRng::seed_from_u64(19);
         for _ in 0..1_000 {
             let amounts = [(); 4].map(|()| random.random_bool(0.5).then(|| random.random_range(0..=i64::MAX as u64)));
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn any_bytes_are_read() {
+    fn corrupt_records_do_not_panic() {
         let mut random = StdRng::seed_from_u64(19);
         for _ in 0..1_000 {
             let mut record = b"count=5,bytes=9=;byteHardLimit=1".to_vec();

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_members_take_them_over_as_had_one() {
+    fn size_defaults_to_volume_count() {
         let kept = |claims: &[&str]| KeptVolumes {
             ensemble: EnsembleName::new("alpha", "prod", "zk"),
             volumes: claims

@@ -106,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_image_is_the_packages_only_with_the_tag_that_it_makes() {
+    fn repository_requires_package_image_and_tag() {
         assert_eq!(repository("3.7.2", "registry:443/middleware/zookeeper:3.7.2"), Some("registry:443/middleware"));
         assert_eq!(repository("3.7.1", "registry/middleware/zookeeper:3.7.1-2"), Some("registry/middleware"));
         for (version, image) in [
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_yaml_would_read_otherwise_are_told() {
+    fn names_that_yaml_misreads_are_detected() {
         for name in ["orders-zk", "standard", "a.b", "e3"] {
             assert!(reads_as_text(name), "{name}");
         }
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn an_amount_is_sent_as_digits_and_a_unit() {
+    fn quantity_is_normalized_to_digits_and_unit() {
         for (typed, sent) in [
             ("1Gi", "1Gi"),
             ("20m", "20m"),
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_limit_of_cpu_is_a_core_or_what_is_asked_for() {
+    fn cpu_limit_is_request_or_at_least_one_core() {
         assert_eq!((cpu_limit("20m"), cpu_limit("1.5"), cpu_limit("2")), ("1".into(), "1500m".into(), "2".into()));
     }
 }

@@ -72,7 +72,7 @@ mod tests {
     };
 
     #[test]
-    fn a_preset_fills_the_sizes_keeps_what_was_typed_beside_and_asks_for_no_review_yet() {
+    fn preset_fills_only_sizes_and_clears_review() {
         let typed = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: "yes".into(), ..CreateForm::default() };
         let form = typed.preset();
         assert!(form.is(Preset::Production) && !form.is(Preset::Development));
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn a_first_ensemble_takes_what_the_clusters_offer() {
+    fn first_ensemble_uses_offered_defaults() {
         let cluster = |name: &str, default| ClusterOffer {
             name: name.into(),
             namespaces: vec![],
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_that_is_no_preset_changes_nothing() {
+    fn unknown_preset_changes_nothing() {
         let typed = CreateForm { preset: "huge".into(), ..CreateForm::default() };
         assert_eq!(typed.clone().preset(), typed);
     }

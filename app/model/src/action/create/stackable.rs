@@ -38,7 +38,7 @@ mod tests {
     }
 
     #[test]
-    fn the_heap_is_the_operators() {
+    fn heap_is_four_fifths_of_memory() {
         assert_eq!(Quantity::parse("512Mi").map(heap_mb), Some(409));
     }
 }

@@ -40,7 +40,7 @@ fn changed(name: &str, typed: &str) -> Option<String> {
 }
 
 #[test]
-fn what_is_not_another_value_is_no_change() {
+fn equivalent_value_is_not_a_change() {
     for (name, typed) in [("cpu", " 250m "), ("memory", "0.5Gi"), ("labels", "tier=1\r\nteam=a\r\n"), ("tolerations", ""), ("logLevel", "")]
     {
         assert_eq!(form(&[(name, typed)]).changes(PodHome::StatefulSet, &present(), &[]), Ok(vec![]), "{name}");
@@ -48,7 +48,7 @@ fn what_is_not_another_value_is_no_change() {
 }
 
 #[test]
-fn values_are_written_in_their_plain_form() {
+fn values_are_normalized() {
     assert_eq!(changed("cpu", "0.5").as_deref(), Some("500m"));
     assert_eq!(changed("labels", "").as_deref(), None, "all labels are removed");
     assert_eq!(changed("labels", "  z = 1 \n\na=\n").as_deref(), Some("a=\nz=1"));
@@ -63,7 +63,7 @@ fn values_are_written_in_their_plain_form() {
 }
 
 #[test]
-fn what_is_wrong_is_told_at_its_field() {
+fn errors_are_reported_on_their_field() {
     let own = PodHome::StatefulSet;
     assert_eq!(fault(own, "cpu", "fast"), FieldFault::NotAQuantity { value: "fast".into() });
     assert_eq!(fault(own, "memory", "1Mi"), FieldFault::TooSmall { least: "192Mi".into() });
@@ -86,7 +86,7 @@ fn what_is_wrong_is_told_at_its_field() {
 }
 
 #[test]
-fn what_whoever_runs_it_ignores_is_refused_by_its_field() {
+fn field_ignored_by_owner_is_rejected() {
     let refused = |why| FieldFault::Pod(PodFault::Refused { why });
     assert_eq!(fault(PodHome::Stackable, "heapMb", "300"), refused(Refusal::HeapByOperator));
     assert_eq!(fault(PodHome::Stackable, "logLevel", "DEBUG"), refused(Refusal::LogByOperator));
@@ -98,7 +98,7 @@ fn what_whoever_runs_it_ignores_is_refused_by_its_field() {
 }
 
 #[test]
-fn what_a_template_could_misread_and_what_a_platform_would_keep_is_refused() {
+fn opensaola_rejects_unsafe_values_and_key_removal() {
     let platform = PodHome::OpenSaola;
     for value in ["{{ .Globe }}", "a: b\"", "`id`", "$(id)"] {
         assert_eq!(
@@ -111,7 +111,7 @@ fn what_a_template_could_misread_and_what_a_platform_would_keep_is_refused() {
 }
 
 #[test]
-fn of_lines_only_those_that_change_are_looked_for() {
+fn is_applied_compares_only_changed_lines() {
     let change = PodChange { key: PodKey::Tolerations, before: Some("a".into()), after: Some("b".into()) };
     assert!(change.is_in(&values(&[(PodKey::Tolerations, "b\nnode.kubernetes.io/not-ready:NoExecute for 300s")])));
     assert!(!change.is_in(&values(&[(PodKey::Tolerations, "a\nb")])), "the removed line is still present");
@@ -122,7 +122,7 @@ fn of_lines_only_those_that_change_are_looked_for() {
 }
 
 #[test]
-fn a_form_comes_back_from_its_changes_and_from_its_address() {
+fn form_round_trips_through_changes_and_url() {
     let changes = form(&[("labels", "team=b"), ("heapMb", "300")]).changes(PodHome::StatefulSet, &present(), &[]).unwrap();
     let again = PodForm::of(&changes);
     assert_eq!(again.changes(PodHome::StatefulSet, &present(), &[]), Ok(changes));
@@ -131,7 +131,7 @@ fn a_form_comes_back_from_its_changes_and_from_its_address() {
 }
 
 #[test]
-fn what_is_declared_is_followed_whatever_else_was_added_beneath() {
+fn is_satisfied_ignores_undeclared_values() {
     let follows = |key: PodKey, declared: Option<&str>, has: Option<&str>| key.is_followed(declared, has);
     assert!(follows(PodKey::Labels, Some("team=a"), Some("kind=x\nteam=a")) && !follows(PodKey::Labels, Some("team=b"), Some("team=a")));
     assert!(follows(PodKey::Cpu, Some("1000m"), Some("1")) && !follows(PodKey::Cpu, Some("500m"), Some("1")));

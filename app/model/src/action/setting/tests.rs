@@ -24,7 +24,7 @@ fn fault(home: SettingsHome, key: &str, value: &str) -> SettingFault {
 }
 
 #[test]
-fn the_table_stands_in_the_order_of_its_keys() {
+fn table_is_in_key_order() {
     for key in SettingKey::ALL {
         assert_eq!(key.setting().key, key);
         assert_eq!(SettingKey::from_key(key.key()), Some(key));
@@ -37,7 +37,7 @@ fn the_table_stands_in_the_order_of_its_keys() {
 }
 
 #[test]
-fn only_what_is_typed_anew_is_a_change() {
+fn only_different_value_is_a_change() {
     let text = |value: &str| Some(value.to_owned());
     let home = SettingsHome::ConfigMap;
     assert_eq!(changed(home, &[("syncLimit", " 10 "), ("tickTime", "02000"), ("other", "5")]), []);
@@ -49,14 +49,14 @@ fn only_what_is_typed_anew_is_a_change() {
 }
 
 #[test]
-fn an_operator_that_has_the_default_is_told_nothing() {
+fn clearing_operator_default_is_not_a_change() {
     assert_eq!(form(&[("tickTime", "")]).changes(SettingsHome::Pravega, &zoo_cfg::read(TEXT)), Ok(vec![]));
     let changes = form(&[("syncLimit", "")]).changes(SettingsHome::Pravega, &zoo_cfg::read(TEXT)).unwrap();
     assert_eq!((changes[0].before.as_deref(), changes[0].after.as_deref()), (Some("10"), None));
 }
 
 #[test]
-fn what_is_wrong_is_told_at_its_field() {
+fn errors_are_reported_on_their_field() {
     let home = SettingsHome::ConfigMap;
     assert_eq!(fault(home, "syncLimit", ""), SettingFault::Needed);
     assert_eq!(fault(home, "syncLimit", "fast"), SettingFault::NotANumber { value: "fast".into() });
@@ -87,7 +87,7 @@ fn every_parameter_of_the_package_can_be_changed() {
 }
 
 #[test]
-fn only_the_changed_line_is_another_one() {
+fn set_modifies_only_the_changed_line() {
     let set = zoo_cfg::set(TEXT, SettingKey::SyncLimit, Some("12"));
     assert_eq!(set, TEXT.replace("syncLimit=10", "syncLimit=12"));
     assert_eq!(zoo_cfg::set(TEXT, SettingKey::MaxClientCnxns, None), TEXT.replace("maxClientCnxns=200\n", ""));
@@ -97,7 +97,7 @@ fn only_the_changed_line_is_another_one() {
 }
 
 #[test]
-fn an_operator_is_told_the_default_itself() {
+fn operator_gets_default_explicitly() {
     let change = SettingChange { key: SettingKey::SyncLimit, before: Some("4".into()), after: None };
     assert_eq!(change.wanted(SettingsHome::ConfigMap), None);
     assert_eq!(change.wanted(SettingsHome::Pravega), Some("2"));
@@ -107,7 +107,7 @@ fn an_operator_is_told_the_default_itself() {
 }
 
 #[test]
-fn a_form_comes_back_from_its_changes_and_from_its_address() {
+fn form_round_trips_through_changes_and_url() {
     let changes = [SettingChange { key: SettingKey::SyncLimit, before: Some("4".into()), after: None }];
     let form = ConfigureForm::of(&changes, true);
     assert!(form.is_later() && form.is_review());

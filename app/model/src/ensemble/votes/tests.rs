@@ -26,7 +26,7 @@ fn equal_voters_are_a_plain_majority() {
 }
 
 #[test]
-fn a_voter_whose_weight_decides_is_never_survived_and_the_others_always() {
+fn only_dominant_voter_is_critical() {
     let votes = heavy();
     assert!(votes.hold(&[1]) && !votes.hold(&[2, 3]));
     assert_eq!((votes.survive(&[1, 2, 3]), votes.survive(&[2, 3])), (Some(0), None));
@@ -35,7 +35,7 @@ fn a_voter_whose_weight_decides_is_never_survived_and_the_others_always() {
 }
 
 #[test]
-fn groups_need_a_majority_in_a_majority_of_them() {
+fn quorum_needs_majority_in_majority_of_groups() {
     let votes = grouped();
     assert!(votes.hold(&[1, 2]) && !votes.hold(&[3, 4, 5]));
     assert_eq!(votes.survive(&[1, 2, 3, 4, 5]), Some(1));
@@ -44,7 +44,7 @@ fn groups_need_a_majority_in_a_majority_of_them() {
 }
 
 #[test]
-fn what_has_no_weight_has_no_say() {
+fn zero_weight_is_ignored() {
     let votes = Votes::weighed(vec![vec![(1, 1), (2, 1), (3, 1), (4, 0)], vec![(5, 0)]]);
     assert!(votes.hold(&[1, 2]) && !votes.hold(&[1, 4, 5]));
     assert_eq!(votes.survive(&[1, 2, 3, 4, 5]), Some(1));
@@ -74,7 +74,7 @@ fn subsets(of: &[MyId]) -> impl Iterator<Item = Vec<MyId>> {
 /// Puts six servers with weights from 0 to 5 in one to three groups, then checks every subset and every combination of failures against the
 /// reference.
 #[test]
-fn every_set_counts_as_zookeeper_counts_it_and_every_loss_was_tried() {
+fn quorum_and_tolerance_match_zookeeper() {
     let servers: Vec<MyId> = (1..=6).collect();
     let mut seed = 7_u64;
     let mut next = |below: u64| {

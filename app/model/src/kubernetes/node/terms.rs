@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_are_picked_by_the_rules_of_kubernetes() {
+    fn terms_match_by_kubernetes_rules() {
         let node = Node { name: "node-a".into(), ..Node::labelled(&[("zone", "a"), ("slots", "4")]) };
         for (terms, picked) in [
             (vec![], true),
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn a_local_volume_names_its_node_and_one_of_a_zone_does_not() {
+    fn local_volume_pins_node_but_zonal_does_not() {
         let of = |label: Option<&str>| NodeTerms(vec![vec![needs(label, "In", &["a"])]]).name_nodes();
         assert!(
             of(Some("kubernetes.io/hostname"))

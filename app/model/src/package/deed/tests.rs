@@ -37,7 +37,7 @@ fn plan(rows: Vec<PackageRow>, deed: PackageDeed) -> PackagePlan {
 }
 
 #[test]
-fn a_deed_is_of_use_in_its_states_and_no_others() {
+fn action_applies_only_in_its_states() {
     use PackageState::{Disabled, Enabled, Failed, Gone, Installing};
     let states = |deed: PackageDeed| [Enabled, Disabled, Installing, Failed, Gone].map(|state| deed.suits(state));
     assert_eq!(states(PackageDeed::Enable), [false, true, false, false, false]);
@@ -49,7 +49,7 @@ fn a_deed_is_of_use_in_its_states_and_no_others() {
 }
 
 #[test]
-fn nothing_is_taken_away_that_somebody_names() {
+fn used_package_cannot_be_disabled_or_removed() {
     let used = |deed, state| match plan(vec![row("zookeeper-1", state, 1), row("zookeeper-2", PackageState::Disabled, 0)], deed).obstacle {
         Some(PackageObstacle::Used { by }) => by,
         _ => vec![],
@@ -70,7 +70,7 @@ fn nothing_is_taken_away_that_somebody_names() {
 }
 
 #[test]
-fn healing_removes_the_failed_one_and_enables_the_one_that_served() {
+fn heal_replaces_failed_package_with_previous() {
     let failed = || row("zookeeper-1.3.1-9.9.9", PackageState::Failed, 0);
     let disabled = |version: &str, users| row(&format!("zookeeper-{version}"), PackageState::Disabled, users);
     let healed = plan(vec![failed(), disabled("1.3.1-1.0.9", 0), disabled("1.3.1-1.0.10", 0)], PackageDeed::Heal);
@@ -86,14 +86,14 @@ fn healing_removes_the_failed_one_and_enables_the_one_that_served() {
 }
 
 #[test]
-fn enabling_says_what_it_replaces() {
+fn enable_reports_replaced_package() {
     let rows = vec![row("zookeeper-1", PackageState::Disabled, 0), row("zookeeper-2", PackageState::Enabled, 3)];
     let plan = plan(rows, PackageDeed::Enable);
     assert_eq!((plan.replaces.as_deref(), plan.heir(), plan.seen.as_str()), (Some("zookeeper-2"), None, "7"));
 }
 
 #[test]
-fn no_package_that_could_not_be_installed_is_left_to_take_away_another() {
+fn failed_install_is_never_left_to_retry() {
     let (failed, good) = (|users| row("zookeeper-9", PackageState::Failed, users), |state| row("zookeeper-1", state, 1));
     let take_back = || PackageWrite::TakeBack { secret: "zookeeper-9".into() };
     let install = || PackageWrite::Annotate { secret: "zookeeper-1".into(), annotation: "middleware.cn/install=true".into() };

@@ -14,14 +14,14 @@ fn quota(used: &str, hard: &str) -> QuotaUse {
 }
 
 #[test]
-fn what_is_not_known_stops_nothing() {
+fn unknown_facts_do_not_block() {
     assert_eq!(guards(&Before::default()), []);
     let unread = Comeback { pod: "zk-0".into(), ..Comeback::default() };
     assert_eq!(guards(&Before { pods: vec![unread, pod("zk-1")], quotas: vec![quota("?", "1Gi")], ..Before::default() }), []);
 }
 
 #[test]
-fn whatever_keeps_a_new_pod_away_stops_it_before_the_old_one_goes() {
+fn each_recreation_problem_blocks_or_warns() {
     let of = |change: fn(&mut Before)| {
         let mut before = Before { pods: vec![pod("zk-0")], ..Before::default() };
         change(&mut before);
@@ -44,7 +44,7 @@ fn whatever_keeps_a_new_pod_away_stops_it_before_the_old_one_goes() {
 }
 
 #[test]
-fn a_restart_that_would_be_an_upgrade_is_told_as_one_and_is_nobodys_by_the_way() {
+fn foreign_image_or_volume_change_blocks_restart() {
     let image = Some(("zookeeper:3.8.4".to_owned(), "zookeeper:3.9.4".to_owned()));
     let changed = |name: &str, image: &Option<(String, String)>, volumes| {
         let change = TemplateChange { lines: vec![], image: image.clone(), volumes };

@@ -24,7 +24,7 @@ fn warned(plan: &Plan) -> Vec<&GuardFact> {
 }
 
 #[test]
-fn the_object_is_written_first_and_then_the_members_restart_the_leader_last() {
+fn settings_are_written_before_rolling_restart() {
     let plan = ensemble(3).led_by(2).configure(&sync(), false);
     assert_eq!(words(&plan), ["check", "settings in ConfigMap orders-start", "restart 1", "restart 3", "restart 2 leader", "watch"]);
     assert_eq!(warned(&plan), [&GuardFact::WritesPause { seconds: 2 }]);
@@ -34,14 +34,14 @@ fn the_object_is_written_first_and_then_the_members_restart_the_leader_last() {
 }
 
 #[test]
-fn later_writes_and_restarts_nothing_and_says_what_that_means() {
+fn deferred_restart_only_writes_and_warns() {
     let plan = ensemble(3).configure(&sync(), true);
     assert_eq!(words(&plan), ["check", "settings in ConfigMap orders-start"]);
     assert_eq!(warned(&plan), [&GuardFact::OldUntilRestart]);
 }
 
 #[test]
-fn an_operator_is_told_by_its_own_field() {
+fn operator_settings_are_written_to_spec() {
     let plan = ensemble(3).run_by_an_operator().configure(&[change(SettingKey::SnapCount, "5000", "")], true);
     assert_eq!(words(&plan), ["check", "settings in ZookeeperCluster orders"]);
     let lines = [DiffLine::Removed("spec.config.snapCount: 5000".into()), DiffLine::Added("spec.config.snapCount: 10000".into())];
@@ -49,13 +49,13 @@ fn an_operator_is_told_by_its_own_field() {
 }
 
 #[test]
-fn a_change_of_the_tick_is_a_change_of_session_timeouts() {
+fn tick_time_change_warns() {
     let plan = ensemble(3).configure(&[change(SettingKey::TickTime, "2000", "3000")], true);
     assert!(warned(&plan).contains(&&GuardFact::TickTimeChanges));
 }
 
 #[test]
-fn what_the_operator_below_always_writes_itself_is_not_asked_of_it() {
+fn setting_overridden_by_operator_is_blocked() {
     let asked = |by_pravega: bool, to: &str| {
         let mut ensemble = ensemble(3).run_by_opensaola();
         let condition = LayerCondition { kind: "PodsReady".into(), status: "True".into(), reason: None, message: None };
@@ -67,7 +67,7 @@ fn what_the_operator_below_always_writes_itself_is_not_asked_of_it() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let kept = |driver| GuardFact::SettingsKept { driver, object: None };
     let nothing = ensemble(3).configure(&[], false);
     assert_eq!(nothing.verdict, PlanVerdict::Blocked);
@@ -80,7 +80,7 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn other_settings_may_follow_those_by_which_the_first_member_did_not_come_up() {
+fn failed_settings_can_be_changed() {
     let short = vec![change(SettingKey::InitLimit, "30", "1")];
     let tried = ensemble(3).led_by(2).tried_settings(1, short.clone());
     let back = tried.configure(&[change(SettingKey::InitLimit, "1", "30")], false);
@@ -94,7 +94,7 @@ fn other_settings_may_follow_those_by_which_the_first_member_did_not_come_up() {
 }
 
 #[test]
-fn another_value_is_another_plan() {
+fn fingerprint_depends_on_values() {
     let essence = |changes: &[SettingChange], later| serde_json::to_string(&ensemble(3).configure(changes, later).essence()).unwrap();
     let base = essence(&sync(), false);
     assert_ne!(essence(&sync(), true), base);
@@ -103,7 +103,7 @@ fn another_value_is_another_plan() {
 }
 
 #[test]
-fn settings_that_nobody_would_pass_on_alone_are_not_written() {
+fn operator_problems_block_settings() {
     let object = || "Middleware orders".to_owned();
     let change = UnheededChange::Members { declared: 5, wanted: 3 };
     let blocking = [

@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tick_by_which_followers_would_fall_out_between_two_pings_is_blocked_with_the_next_one_that_holds() {
+    fn short_tick_is_blocked_with_safe_minimum() {
         for (from, sync, to, least) in [
             ("2000", "2", "500", Some(1000)),
             ("2000", "2", "1000", None),
@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn too_little_time_for_the_data_is_warned_of() {
+    fn short_init_limit_warns() {
         let short = of("2000", "10", &[change(SettingKey::InitLimit, "10", "1")], 300_000_000);
         assert_eq!(short, [Guard::warns(GuardFact::InitLimitShort { given_s: 2, needed_s: 30 })]);
         assert_eq!(of("2000", "10", &[change(SettingKey::InitLimit, "10", "20")], 300_000_000), []);

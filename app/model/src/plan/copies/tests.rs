@@ -43,7 +43,7 @@ fn said(plan: &Plan) -> char {
 }
 
 #[test]
-fn no_deed_takes_the_last_copy_wherever_it_lies_nor_all_copies_at_once() {
+fn no_action_destroys_last_copy() {
     type Deed = (&'static str, fn(&Example) -> Plan, &'static str, &'static str);
     let deeds: [Deed; 10] = [
         ("restart", |e| e.restart(), "-B-BBB", "-w-wwp"),
@@ -64,7 +64,7 @@ fn no_deed_takes_the_last_copy_wherever_it_lies_nor_all_copies_at_once() {
 }
 
 #[test]
-fn operators_that_wait_for_the_quorum_replace_pods_with_their_data_one_at_a_time() {
+fn ephemeral_rollout_needs_quorum_aware_operator() {
     let table = |run: fn(Example) -> Example, deed: fn(&Example) -> Plan| -> String {
         places().iter().map(|place| said(&deed(&run(of(3, place))))).collect()
     };
@@ -75,14 +75,14 @@ fn operators_that_wait_for_the_quorum_replace_pods_with_their_data_one_at_a_time
 }
 
 #[test]
-fn data_that_was_declared_to_lie_in_the_pods_is_deleted_with_them_and_that_is_said() {
+fn deleting_declared_ephemeral_data_only_warns() {
     let declared =
         || of(3, &Place::Pod).run_by_an_operator().troubled(OwnerTrouble::EphemeralData { object: "ZookeeperCluster orders".into() });
     assert_eq!((said(&declared().delete(false)), said(&declared().restart_by(RestartBy::Owner))), ('w', 'B'));
 }
 
 #[test]
-fn a_smaller_ensemble_keeps_a_copy_on_a_volume_where_there_was_one() {
+fn scale_down_must_retain_durable_copy() {
     let [stays, leaves, ..] = places();
     assert_eq!(said(&ensemble(3).scale(1)), '-');
     assert_eq!(said(&of(3, &stays).keeping(1, &leaves).scale(1)), 'B');
@@ -92,7 +92,7 @@ fn a_smaller_ensemble_keeps_a_copy_on_a_volume_where_there_was_one() {
 }
 
 #[test]
-fn a_pod_that_never_ran_has_no_data_and_a_stopped_member_no_pod() {
+fn pending_or_stopped_members_risk_no_data() {
     let mut pending = of(1, &Place::Pod);
     pending.status.members[0].facts.as_mut().unwrap().phase = "Pending".into();
     assert_eq!(said(&pending.delete(false)), '-');
@@ -100,7 +100,7 @@ fn a_pod_that_never_ran_has_no_data_and_a_stopped_member_no_pod() {
 }
 
 #[test]
-fn what_is_lost_is_never_called_kept() {
+fn lost_data_is_not_reported_as_retained() {
     let kept = |example: Example| example.delete(false).guards.into_iter().any(|guard| matches!(guard.fact, GuardFact::VolumesKept { .. }));
     let [stays, leaves, ..] = places();
     assert!(kept(of(3, &stays)));
@@ -109,7 +109,7 @@ fn what_is_lost_is_never_called_kept() {
 }
 
 #[test]
-fn volumes_that_are_being_deleted_are_named_together() {
+fn deleting_volumes_share_one_guard() {
     let [_, leaves, ..] = places();
     let plan = of(3, &leaves).stop();
     let claims = vec![CLAIM.to_owned(); 3];

@@ -7,7 +7,7 @@ use crate::{
 };
 
 #[test]
-fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
+fn volumes_are_deleted_only_on_request() {
     assert_eq!(words(&ensemble(3).delete(false)), ["end StatefulSet orders", "beside"]);
     let with_data = ensemble(3).spare_claim("data-orders-4").delete(true);
     let steps = [
@@ -23,34 +23,34 @@ fn what_this_panel_made_goes_whole_and_the_volumes_only_when_asked() {
 }
 
 #[test]
-fn nobody_is_left_after_it() {
+fn no_voters_remain() {
     let plan = ensemble(3).delete(false);
     assert_eq!(plan.after.voters.len(), 0);
     assert_eq!(plan.now.voters.len(), 3);
 }
 
 #[test]
-fn of_what_others_made_only_the_object_goes() {
+fn foreign_ensemble_deletes_only_top_object() {
     assert_eq!(words(&ensemble(3).other_layout().delete(false)), ["end StatefulSet orders"]);
     assert_eq!(words(&ensemble(3).run_by_an_operator().delete(false)), ["end ZookeeperCluster orders"]);
 }
 
 #[test]
-fn a_broken_ensemble_can_be_deleted() {
+fn broken_ensemble_can_be_deleted() {
     let plan = ensemble(3).down(1).down(2).delete(false);
     assert_eq!(plan.obstacle(), None);
     assert_eq!(ensemble(3).unreachable(1).delete(false).obstacle(), None);
 }
 
 #[test]
-fn volumes_that_shall_stay_and_would_not_block_it() {
+fn unrequested_volume_deletion_blocks() {
     let taken = ensemble(3).run_by_an_operator().taking_volumes("ZookeeperCluster orders");
     assert_eq!(taken.delete(false).obstacle(), Some(&GuardFact::VolumesNotKept { object: "ZookeeperCluster orders".into() }));
     assert_eq!(taken.delete(true).obstacle(), None);
 }
 
 #[test]
-fn who_is_connected_is_said_and_how_many_does_not_change_what_is_confirmed() {
+fn client_count_warns_but_is_not_fingerprinted() {
     let mut few = ensemble(3);
     few.status.clients = Some(12);
     let mut more = ensemble(3);
@@ -63,14 +63,14 @@ fn who_is_connected_is_said_and_how_many_does_not_change_what_is_confirmed() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let managed = GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() };
     assert_eq!(ensemble(3).owned_by("ZookeeperCluster").delete(false).obstacle(), Some(&managed));
     assert!(matches!(ensemble(3).busy().delete(true).obstacle(), Some(GuardFact::NoOtherOperation { running: Some(_) })));
 }
 
 #[test]
-fn without_its_package_a_deletion_would_never_end() {
+fn missing_package_blocks_deletion() {
     let gone = OwnerTrouble::PackageGone { object: "Middleware orders".into(), package: "zookeeper-1".into() };
     let plan = ensemble(3).run_by_an_operator().troubled(gone.clone()).delete(true);
     assert_eq!(plan.obstacle(), Some(&GuardFact::OwnerTroubled { trouble: gone }));
@@ -79,7 +79,7 @@ fn without_its_package_a_deletion_would_never_end() {
 }
 
 #[test]
-fn a_finalizer_for_which_nobody_answers_any_more_goes_first() {
+fn orphaned_finalizer_is_removed_first() {
     let plan = ensemble(3).run_by_an_operator().with_an_idle_finalizer("cleanUpZookeeperPVC").delete(false);
     assert_eq!(words(&plan)[..2], ["without cleanUpZookeeperPVC", "end ZookeeperCluster orders"]);
     assert_eq!(plan.writes[0].lines.last(), Some(&DiffLine::Removed("    - cleanUpZookeeperPVC".into())));

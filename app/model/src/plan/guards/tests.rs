@@ -8,7 +8,7 @@ use crate::{
 };
 
 #[test]
-fn an_operator_that_still_adds_or_removes_members_is_left_alone() {
+fn unfinished_operator_scaling_blocks_changes() {
     let settled = || ensemble(5).run_by_an_operator();
     let cases: [(Example, (u16, u16, u16)); 5] = [
         // Five are declared, but the StatefulSet still has three replicas.
@@ -51,7 +51,7 @@ fn an_operator_that_still_adds_or_removes_members_is_left_alone() {
 }
 
 #[test]
-fn without_the_operators_record_its_number_is_not_written() {
+fn missing_operator_record_blocks_scaling() {
     let missing = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
     let example = ensemble(3).run_by_an_operator().troubled(missing.clone());
     assert_eq!(example.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble: missing.clone() }));
@@ -60,7 +60,7 @@ fn without_the_operators_record_its_number_is_not_written() {
 }
 
 #[test]
-fn what_an_owner_above_writes_back_is_changed_there_and_members_restart_all_the_same() {
+fn parent_object_blocks_changes_but_not_restart() {
     let below = || ensemble(3).run_by_an_operator().below("SolrCloud");
     let managed = GuardFact::ManagedByOther { kind: "SolrCloud".into(), name: "umber".into() };
     let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
@@ -72,7 +72,7 @@ fn what_an_owner_above_writes_back_is_changed_there_and_members_restart_all_the_
 }
 
 #[test]
-fn members_of_several_stateful_sets_restart_one_at_a_time_and_only_by_this_panel() {
+fn several_stateful_sets_only_restart_directly() {
     let several = || ensemble(3).in_stateful_sets(3);
     assert_ne!(several().restart().verdict, PlanVerdict::Blocked);
     let at_once = GuardFact::NoTrigger { why: NoTrigger::Held(RolloutHold::Several { at_once: "3".into() }) };

@@ -24,7 +24,7 @@ fn warned(plan: &Plan) -> Vec<&GuardFact> {
 }
 
 #[test]
-fn the_template_is_written_first_and_then_the_members_restart_the_leader_last() {
+fn template_is_written_before_rolling_restart() {
     let changes = [change(PodKey::HeapMb, "256", "300"), change(PodKey::Labels, "team=a\ntier=1", "team=b\ntier=1")];
     let plan = ensemble(3).led_by(2).pod_template(&changes);
     assert_eq!(words(&plan), ["check", "template in StatefulSet orders", "restart 1", "restart 3", "restart 2 leader", "watch"]);
@@ -47,7 +47,7 @@ fn the_template_is_written_first_and_then_the_members_restart_the_leader_last() 
 }
 
 #[test]
-fn a_heap_is_not_lowered_below_what_the_data_needs() {
+fn lowered_heap_must_fit_data() {
     let outcome = |before: &str, after: &str, data_mb: Option<u64>| {
         let mut example = ensemble(3);
         example.status.data_size = data_mb.map(|mb| mb * 1024 * 1024);
@@ -67,7 +67,7 @@ fn a_heap_is_not_lowered_below_what_the_data_needs() {
 }
 
 #[test]
-fn an_operator_replaces_the_pods_itself_whoever_leads() {
+fn operator_rolls_pods_itself() {
     let plan = ensemble(3).run_by_an_operator().pod_template(&heap());
     assert_eq!(words(&plan), ["check", "template in ZookeeperCluster orders", "pods of ZookeeperCluster orders", "watch"]);
     assert_eq!(plan.writes[0].lines[1], DiffLine::Added("spec.pod.env.ZK_SERVER_HEAP: 300".into()));
@@ -75,7 +75,7 @@ fn an_operator_replaces_the_pods_itself_whoever_leads() {
 }
 
 #[test]
-fn what_may_leave_a_pod_without_a_node_is_told_with_its_numbers() {
+fn tighter_scheduling_warns_without_node_access() {
     let selector = [change(PodKey::NodeSelector, "", "disk=ssd")];
     assert!(warned(&ensemble(3).pod_template(&selector)).contains(&&GuardFact::NodesNotSeen));
     let back = [change(PodKey::NodeSelector, "disk=ssd", "")];
@@ -95,7 +95,7 @@ fn what_may_leave_a_pod_without_a_node_is_told_with_its_numbers() {
 }
 
 #[test]
-fn a_member_that_no_node_takes_is_healed_first_by_another_template() {
+fn unschedulable_member_is_replaced_first() {
     let back = [change(PodKey::NodeSelector, "disk=ssd", "")];
     let plan = ensemble(3).unplaced(2).pod_template(&back);
     assert_eq!(plan.obstacle(), None, "{:?}", plan.guards);
@@ -116,7 +116,7 @@ fn a_member_that_no_node_takes_is_healed_first_by_another_template() {
 }
 
 #[test]
-fn two_that_are_out_are_healed_where_that_costs_no_third() {
+fn two_down_voters_are_tolerated_if_quorum_is_safe() {
     let may = |example: Example| example.pod_template(&heap()).obstacle().is_none();
     let out = |other: MyId| ensemble(5).led_by(2).unplaced(1).unplaced(other);
     assert!(may(out(3).run_by_an_operator()), "an ordered rollout deletes no pod while any is down");
@@ -126,7 +126,7 @@ fn two_that_are_out_are_healed_where_that_costs_no_third() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let kept = |driver| GuardFact::PodTemplateKept { driver, object: None };
     let nothing = ensemble(3).pod_template(&[]);
     assert_eq!(nothing.obstacle(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
@@ -137,14 +137,14 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn another_value_is_another_plan() {
+fn fingerprint_depends_on_values() {
     let essence = |changes: &[PodChange]| serde_json::to_string(&ensemble(3).pod_template(changes).essence()).unwrap();
     assert_ne!(essence(&heap()), essence(&[change(PodKey::HeapMb, "256", "301")]));
     assert_ne!(essence(&heap()), essence(&[change(PodKey::HeapMb, "255", "300")]), "changed concurrently");
 }
 
 #[test]
-fn where_nodes_are_seen_a_template_that_none_takes_is_blocked_and_one_that_some_take_says_how_many() {
+fn template_must_fit_at_least_one_node() {
     let nodes = || vec![Node::labelled(&[("disk", "ssd")]), Node::labelled(&[]), Node::labelled(&[])];
     let fit = |plan: &Plan| {
         plan.guards.iter().find_map(|guard| match &guard.fact {
@@ -173,7 +173,7 @@ fn where_nodes_are_seen_a_template_that_none_takes_is_blocked_and_one_that_some_
 }
 
 #[test]
-fn members_that_must_be_apart_need_a_place_each_among_the_nodes_that_take_them() {
+fn required_anti_affinity_needs_enough_domains() {
     let zone = |name: &str| Node::labelled(&[("topology.kubernetes.io/zone", name)]);
     let apart = |nodes: Vec<Node>, wanted: &str| {
         let plan = ensemble(3).among(nodes).pod_template(&[change(PodKey::AntiAffinity, "preferred", wanted)]);
@@ -192,7 +192,7 @@ fn members_that_must_be_apart_need_a_place_each_among_the_nodes_that_take_them()
 }
 
 #[test]
-fn who_is_out_while_an_operators_pods_are_replaced_may_be_another_than_when_it_was_planned() {
+fn tolerated_voter_can_change_in_operator_rollout() {
     let first = |plan: &Plan, seen: &Example| restart::first_now(plan, &seen.status.members);
     let election = ensemble(3).led_by(3).run_by_an_operator().not_serving(2);
     let plan = election.pod_template(&heap());

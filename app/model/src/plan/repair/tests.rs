@@ -35,7 +35,7 @@ fn half_upgraded() -> Example {
 }
 
 #[test]
-fn the_image_and_the_status_are_put_right_before_the_pod_that_cannot_start_is_replaced() {
+fn image_and_status_are_reset_before_pod_restart() {
     let plan = half_upgraded().troubled(failed()).repair();
     let steps = [&format!("back to {GOOD}"), "clear ZookeeperCluster orders", "restart 3", "await 3"];
     assert_eq!(words(&plan), steps);
@@ -44,7 +44,7 @@ fn the_image_and_the_status_are_put_right_before_the_pod_that_cannot_start_is_re
 }
 
 #[test]
-fn an_upgrade_is_stopped_as_soon_as_its_pod_cannot_start_and_not_while_it_only_starts() {
+fn running_upgrade_is_repairable_only_when_stuck() {
     let upgrading = || OwnerTrouble::Upgrading { object: object(), to: None };
     assert_eq!(half_upgraded().troubled(upgrading()).repair().obstacle(), None);
     let mut starting = half_upgraded().troubled(upgrading());
@@ -55,7 +55,7 @@ fn an_upgrade_is_stopped_as_soon_as_its_pod_cannot_start_and_not_while_it_only_s
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let whole = ensemble(3).run_by_an_operator();
     assert!(whole.repair().steps.is_empty() && whole.repair().verdict == PlanVerdict::Blocked);
     let mut alone = half_upgraded().troubled(failed());
@@ -74,12 +74,12 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn a_pod_that_is_left_over_is_replaced_although_its_operator_has_nothing_to_say() {
+fn stuck_pod_is_repairable_without_operator_problem() {
     assert_eq!(half_upgraded().repair().obstacle(), None);
 }
 
 #[test]
-fn an_upgrade_that_only_took_too_long_goes_on_with_its_image() {
+fn timed_out_upgrade_resumes_with_new_image() {
     let mut slow = half_upgraded().troubled(failed());
     slow.status.image = Some(BAD.into());
     if let Some(facts) = &mut slow.status.members[2].facts {
@@ -89,7 +89,7 @@ fn an_upgrade_that_only_took_too_long_goes_on_with_its_image() {
 }
 
 #[test]
-fn whatever_kubernetes_says_in_the_moment_an_image_that_does_not_come_up_is_not_gone_on_with() {
+fn failing_image_is_rolled_back_in_any_pod_state() {
     for (reason, restarts) in [(Some("ImagePullBackOff"), 0), (Some("ErrImagePull"), 0), (Some("CrashLoopBackOff"), 2), (None, 2)] {
         let mut stuck = half_upgraded().troubled(failed());
         stuck.status.image = Some(BAD.into());
@@ -101,7 +101,7 @@ fn whatever_kubernetes_says_in_the_moment_an_image_that_does_not_come_up_is_not_
 }
 
 #[test]
-fn of_one_member_the_operators_object_tells_which_image_ran() {
+fn single_member_gets_previous_image_from_operator() {
     let mut alone = half_upgraded().troubled(failed());
     alone.status.members.drain(..2);
     alone.status.leader = None;
@@ -110,6 +110,6 @@ fn of_one_member_the_operators_object_tells_which_image_ran() {
 }
 
 #[test]
-fn once_it_has_begun_nothing_has_to_say_why_it_is_needed() {
+fn running_repair_needs_no_symptom() {
     assert_eq!(obstacle(&half_upgraded().situation()), None);
 }

@@ -8,7 +8,7 @@ use crate::{
 };
 
 #[test]
-fn what_is_left_of_a_lost_member_goes_and_the_others_fill_its_successor() {
+fn replace_deletes_claim_then_pod() {
     let plan = ensemble(3).down(2).replace(2);
     assert_eq!(words(&plan), ["check", "replace 2", "watch"]);
     let gone: Vec<&str> = plan.writes.iter().map(|write| write.object.as_str()).collect();
@@ -18,7 +18,7 @@ fn what_is_left_of_a_lost_member_goes_and_the_others_fill_its_successor() {
 }
 
 #[test]
-fn the_others_must_hold_a_quorum_under_one_leader() {
+fn other_voters_must_form_quorum() {
     let cases: [(Example, MyId, Option<GuardFact>); 8] = [
         (ensemble(5).down(2).down(3), 2, None),
         (ensemble(5).down(2).down(3).down(4), 2, Some(GuardFact::OthersServe { serving: 2, needed: 3 })),
@@ -40,7 +40,7 @@ fn the_others_must_hold_a_quorum_under_one_leader() {
 }
 
 #[test]
-fn the_one_whose_data_differs_gets_that_of_the_others_although_it_serves() {
+fn diverged_member_is_replaceable_while_serving() {
     let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
     let odd = ensemble(3).led_by(1).finding(differs(3));
     let plan = odd.replace(3);
@@ -60,7 +60,7 @@ fn the_one_whose_data_differs_gets_that_of_the_others_although_it_serves() {
 }
 
 #[test]
-fn one_that_tried_a_template_is_replaced_where_no_repair_puts_that_back() {
+fn unverified_member_is_replaceable_without_repair() {
     let tried = || ensemble(3).by_template("a").tried(2, "b");
     for example in [tried().other_layout(), tried().run_by_an_operator(), tried().run_by_stackable()] {
         assert_eq!(example.replace(2).obstacle(), None, "its volume may have gone with its node");
@@ -68,14 +68,14 @@ fn one_that_tried_a_template_is_replaced_where_no_repair_puts_that_back() {
 }
 
 #[test]
-fn a_server_without_a_vote_is_replaced_while_the_only_voter_serves() {
+fn observer_is_replaceable_while_sole_voter_serves() {
     let shrinking = ensemble(3).without_a_vote(2).without_a_vote(3).down(2);
     assert_eq!(shrinking.replace(2).obstacle(), None);
     assert_eq!(shrinking.down(1).replace(1).obstacle(), Some(&GuardFact::OneLeader { leader: None }));
 }
 
 #[test]
-fn a_member_whose_volume_is_lost_is_replaced_although_it_still_serves() {
+fn member_with_lost_volume_is_replaceable() {
     let mut lost = ensemble(3);
     if let Some(volume) = &mut lost.status.members[2].volume {
         volume.phase = "Lost".into();
@@ -87,7 +87,7 @@ fn a_member_whose_volume_is_lost_is_replaced_although_it_still_serves() {
 }
 
 #[test]
-fn an_operators_ensemble_and_others_statefulsets_are_served_alike() {
+fn replace_supports_operators_and_foreign_sets() {
     for example in
         [ensemble(3).run_by_an_operator(), ensemble(3).run_by_opensaola(), ensemble(3).run_by_stackable(), ensemble(3).other_layout()]
     {
@@ -96,12 +96,12 @@ fn an_operators_ensemble_and_others_statefulsets_are_served_alike() {
 }
 
 #[test]
-fn the_member_that_is_replaced_is_not_missed_when_the_guards_are_looked_at_again() {
+fn replaced_member_is_tolerated_on_recheck() {
     assert_eq!(super::super::restart::first(&ensemble(3).down(2).replace(2)), Some(2));
 }
 
 #[test]
-fn claim_of_the_transaction_log_goes_with_the_data() {
+fn log_claim_is_found_by_use_or_name() {
     let mut member = ensemble(3).status.members.remove(0);
     let claim = |template: &str| format!("{template}-{}", member.pod);
     let (backups, txn_log) = (claim("backup-data"), claim("datalogdir"));

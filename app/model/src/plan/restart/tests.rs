@@ -14,12 +14,12 @@ fn blocked_by(plan: &Plan) -> &GuardFact {
 }
 
 #[test]
-fn followers_restart_one_by_one_and_the_leader_last() {
+fn leader_restarts_last() {
     assert_eq!(words(&ensemble(3).led_by(2).restart()), ["check", "restart 1", "restart 3", "restart 2 leader", "watch"]);
 }
 
 #[test]
-fn a_member_that_answers_without_serving_goes_first_and_an_observer_before_the_followers() {
+fn non_serving_members_and_observers_go_first() {
     let plan = ensemble(5).led_by(1).without_a_vote(5).not_serving(4).restart();
     assert_eq!(words(&plan), ["check", "restart 4", "restart 5", "restart 2", "restart 3", "restart 1 leader", "watch"]);
     assert_eq!(plan.verdict, PlanVerdict::Warned);
@@ -28,19 +28,19 @@ fn a_member_that_answers_without_serving_goes_first_and_an_observer_before_the_f
 }
 
 #[test]
-fn a_voter_that_is_down_blocks() {
+fn down_voter_blocks() {
     let plan = ensemble(5).down(4).restart();
     assert!(matches!(blocked_by(&plan), GuardFact::VoterDown { myid: 4, cause: Some(_) }));
 }
 
 #[test]
-fn two_voters_that_do_not_serve_block_although_each_alone_would_not() {
+fn two_non_serving_voters_block() {
     let plan = ensemble(5).not_serving(4).not_serving(5).restart();
     assert_eq!(plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Blocks).count(), 2);
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
     let differs = Finding::ZnodeCountDiffers { myid: 2, znodes: 5, leader_znodes: 400 };
     let two = Finding::TwoLeaders { members: vec![1, 2] };
@@ -62,7 +62,7 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn a_healthy_ensemble_is_warned_of_one_election_only() {
+fn healthy_ensemble_only_warns_of_election() {
     let plan = ensemble(3).restart();
     assert_eq!(plan.verdict, PlanVerdict::Warned);
     let warned: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
@@ -70,7 +70,7 @@ fn a_healthy_ensemble_is_warned_of_one_election_only() {
 }
 
 #[test]
-fn a_single_member_is_away_while_it_restarts() {
+fn single_member_restart_warns_of_outage() {
     let plan = ensemble(1).restart();
     assert_eq!(words(&plan), ["check", "restart 1 leader", "watch"]);
     assert!(plan.guards.iter().any(|g| g.fact == GuardFact::SingleMemberAway));
@@ -79,7 +79,7 @@ fn a_single_member_is_away_while_it_restarts() {
 }
 
 #[test]
-fn on_delete_is_told_and_does_not_warn_and_what_waits_for_a_restart_does_not_block_it() {
+fn on_delete_strategy_neither_warns_nor_blocks() {
     let of_others = ensemble(3).other_layout().on_delete().finding(Finding::RestartNeeded { waiting: 3 }).restart();
     assert_eq!(of_others.obstacle(), None);
     let told = |plan: &Plan| plan.guards.iter().find(|g| matches!(g.fact, GuardFact::UpdateStrategy { .. })).map(|g| g.outcome);
@@ -103,7 +103,7 @@ fn starts() -> Vec<Example> {
 }
 
 #[test]
-fn no_step_of_a_plan_that_may_be_asked_for_leaves_fewer_serving_voters_than_needed() {
+fn allowed_plans_keep_quorum_at_every_step() {
     let mut asked = 0;
     for start in starts() {
         let plan = start.restart();
@@ -124,7 +124,7 @@ fn no_step_of_a_plan_that_may_be_asked_for_leaves_fewer_serving_voters_than_need
 }
 
 #[test]
-fn two_voters_have_none_to_spare_and_the_plan_says_so() {
+fn two_voters_warn_of_quorum_loss() {
     let plan = ensemble(2).restart();
     assert!(!plan.steps[1].during.quorum().holds());
     assert!(plan.guards.contains(&Guard::warns(GuardFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
@@ -136,7 +136,7 @@ fn heavy() -> Votes {
 }
 
 #[test]
-fn a_member_whose_weight_alone_decides_stops_the_ensemble_and_the_plan_says_so() {
+fn decisive_weight_warns_of_quorum_loss() {
     let plan = ensemble(3).led_by(3).weighing(heavy()).restart();
     let stops = GuardFact::QuorumStops { pods: vec!["orders-0".into()] };
     let warned: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
@@ -149,7 +149,7 @@ fn a_member_whose_weight_alone_decides_stops_the_ensemble_and_the_plan_says_so()
 }
 
 #[test]
-fn groups_that_survive_any_one_loss_are_restarted_as_usual() {
+fn redundant_groups_restart_normally() {
     let groups = Votes::weighed(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]);
     let plan = ensemble(5).weighing(groups.clone()).restart();
     assert!(plan.guards.contains(&Guard::warns(GuardFact::WritesPause { seconds: 2 })));
@@ -158,14 +158,14 @@ fn groups_that_survive_any_one_loss_are_restarted_as_usual() {
 }
 
 #[test]
-fn a_voter_whose_pod_is_ending_counts_as_lost_although_it_answers() {
+fn terminating_voter_counts_as_down() {
     let plan = ensemble(3).ending(3).restart();
     assert_eq!(*blocked_by(&plan), GuardFact::VoterDown { myid: 3, cause: Some(DownCause::Terminating) });
     assert!(ensemble(3).ending(3).status.needs(1), "both remaining voters are needed");
 }
 
 #[test]
-fn the_essence_holds_what_matters_and_nothing_that_ticks() {
+fn fingerprint_ignores_only_volatile_fields() {
     let essence = |example: &Example| serde_json::to_string(&example.restart().essence()).unwrap();
     let base = essence(&ensemble(3));
     let mut ticked = ensemble(3);
@@ -204,7 +204,7 @@ fn restarts(steps: &[StepRecord]) -> Vec<(MyId, bool)> {
 }
 
 #[test]
-fn when_leadership_moves_the_new_leader_goes_last() {
+fn new_leader_is_moved_last() {
     let mut steps = records(&ensemble(5).led_by(1).restart());
     leader_last(&mut steps[1..], 3);
     assert_eq!(restarts(&steps), [(2, false), (4, false), (5, false), (1, false), (3, true)]);
@@ -212,7 +212,7 @@ fn when_leadership_moves_the_new_leader_goes_last() {
 }
 
 #[test]
-fn what_has_begun_keeps_its_place_when_leadership_moves() {
+fn leader_change_does_not_reorder_started_steps() {
     let mut steps = records(&ensemble(3).led_by(1).restart());
     (steps[1].state, steps[2].state) = (StepState::Done, StepState::Running);
     leader_last(&mut steps[1..], 3);
@@ -220,7 +220,7 @@ fn what_has_begun_keeps_its_place_when_leadership_moves() {
 }
 
 #[test]
-fn a_release_that_loses_writes_when_members_restart_is_told_before_they_do() {
+fn release_that_loses_writes_warns() {
     let runs = |members, version: &str| {
         let mut example = ensemble(members);
         example.status.version = Some(version.into());
@@ -234,7 +234,7 @@ fn a_release_that_loses_writes_when_members_restart_is_told_before_they_do() {
 }
 
 #[test]
-fn plan_warns_of_a_fault_that_outlives_the_restart_and_promises_no_cure() {
+fn persistent_fault_warns_and_remains() {
     let mut example = ensemble(3).not_serving(3);
     let fault = crate::ServerFault::DiskFull { volumes: vec![] };
     example.status.findings.insert(0, Finding::Faulty { members: vec![3], fault: fault.clone() });
@@ -246,7 +246,7 @@ fn plan_warns_of_a_fault_that_outlives_the_restart_and_promises_no_cure() {
 }
 
 #[test]
-fn estimate_counts_slow_start_and_stop_hook_of_pravega() {
+fn estimate_includes_pravega_start_and_stop_hook() {
     let first_member_s = |plan: Plan| plan.steps[1].about_s;
     assert_eq!(first_member_s(ensemble(3).with_clients(5).restart()), 18);
     assert_eq!(first_member_s(ensemble(3).run_by_an_operator().restart()), 40);

@@ -15,7 +15,7 @@ fn warned(plan: &Plan) -> Vec<&GuardFact> {
 }
 
 #[test]
-fn growing_all_join_without_a_vote_and_get_their_votes_in_one_commit() {
+fn scale_up_promotes_all_in_one_reconfig() {
     let plan = ensemble(3).scale(5);
     assert_eq!(words(&plan), ["check", "start 4", "start 5", "give 4+5", "watch"]);
     assert_eq!(warned(&plan), [&GuardFact::EvenOnTheWay { voters: 0 }; 0]);
@@ -25,7 +25,7 @@ fn growing_all_join_without_a_vote_and_get_their_votes_in_one_commit() {
 }
 
 #[test]
-fn shrinking_all_votes_go_in_one_commit_before_any_pod_and_the_pod_before_the_volume() {
+fn scale_down_removes_votes_then_pods_then_volumes() {
     let steps = ["check", "take 5+4", "stop 5", "delete data-orders-4", "stop 4", "delete data-orders-3", "watch"];
     assert_eq!(words(&ensemble(5).scale(3)), steps);
     let plan = ensemble(3).scale(1);
@@ -36,21 +36,21 @@ fn shrinking_all_votes_go_in_one_commit_before_any_pod_and_the_pod_before_the_vo
 }
 
 #[test]
-fn a_leader_that_is_removed_hands_over_and_the_plan_warns_of_it() {
+fn removing_leader_warns_of_handover() {
     let plan = ensemble(5).led_by(4).scale(3);
     assert_eq!(words(&plan)[1], "take 5+4 with the leader");
     assert!(warned(&plan).contains(&&GuardFact::WritesPause { seconds: 1 }));
 }
 
 #[test]
-fn stale_volumes_in_the_way_go_first_and_others_are_left_alone() {
+fn only_reused_stale_volumes_are_deleted() {
     let plan = ensemble(3).spare_claim("data-orders-3").spare_claim("data-orders-6").scale(5);
     assert_eq!(words(&plan)[..3], ["check", "delete data-orders-3", "start 4"]);
     assert!(warned(&plan).contains(&&GuardFact::StaleVolumes { claims: vec!["data-orders-3".into()] }));
 }
 
 #[test]
-fn what_an_ended_operation_left_half_done_is_taken_up_where_it_stands() {
+fn interrupted_scaling_is_resumed() {
     // Member 4 runs and follows, but has no vote yet.
     let joined = ensemble(4).without_a_vote(4);
     assert_eq!(words(&joined.scale(5)), ["check", "start 4", "start 5", "give 4+5", "watch"]);
@@ -62,7 +62,7 @@ fn what_an_ended_operation_left_half_done_is_taken_up_where_it_stands() {
 }
 
 #[test]
-fn a_number_that_no_ensemble_should_have_is_refused_with_its_fault() {
+fn invalid_size_is_blocked() {
     let cases = [(0, SizeFault::TooFew), (2, SizeFault::Even), (4, SizeFault::Even), (11, SizeFault::TooMany), (3, SizeFault::Same)];
     for (to, fault) in cases {
         let plan = ensemble(3).scale(to);
@@ -72,7 +72,7 @@ fn a_number_that_no_ensemble_should_have_is_refused_with_its_fault() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let cases: [(Example, GuardFact); 4] = [
         (ensemble(3).other_layout(), GuardFact::LayoutUnderstood { understood: false }),
         (ensemble(3).without_super_user(), GuardFact::ReconfigPossible { possible: false }),
@@ -104,7 +104,7 @@ fn ways() -> Vec<(Example, u16)> {
 }
 
 #[test]
-fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_is_configured_that_was_not_there() {
+fn steps_keep_quorum_and_skip_intermediate_sizes() {
     let mut asked = 0;
     for (start, to) in ways() {
         let plan = start.scale(to);
@@ -131,7 +131,7 @@ fn no_step_leaves_fewer_serving_voters_than_needed_and_no_even_number_of_voters_
 }
 
 #[test]
-fn only_a_valid_smaller_size_needs_the_typed_name() {
+fn only_valid_scale_down_needs_typed_name() {
     let now = ensemble(5).status.strip;
     assert_eq!([0, 1, 2, 3, 5, 7].map(|to| super::needs_typed_name(&now, to)), [false, true, false, true, false, false]);
 }

@@ -13,7 +13,7 @@ fn news(example: &Example) -> Option<News> {
 }
 
 #[test]
-fn the_revision_by_which_members_serve_is_noted_once_and_again_when_a_newer_one_has_served() {
+fn revision_is_recorded_once_verified() {
     let told = |revision: &str| Some(News { revision: Some(revision.into()), settings: false });
     assert_eq!(news(&ensemble(3).by_template("a")), told("a"));
     assert_eq!(news(&ensemble(3).by_template("a").noted("a")), None);
@@ -23,7 +23,7 @@ fn the_revision_by_which_members_serve_is_noted_once_and_again_when_a_newer_one_
 }
 
 #[test]
-fn a_setting_that_is_written_twice_keeps_the_value_by_which_members_served() {
+fn rewritten_setting_keeps_last_good_value() {
     let served = Served { settings: vec![change(SettingKey::InitLimit, "30", "1")], ..Served::default() };
     let twice = served.waiting_with(&[change(SettingKey::InitLimit, "1", "2"), change(SettingKey::SyncLimit, "10", "12")]);
     assert_eq!(twice, [change(SettingKey::InitLimit, "30", "2"), change(SettingKey::SyncLimit, "10", "12")]);

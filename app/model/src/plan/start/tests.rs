@@ -4,7 +4,7 @@ use crate::plan::{
 };
 
 #[test]
-fn as_many_come_back_as_were_stopped_and_serve_under_one_leader() {
+fn start_restores_previous_size() {
     let plan = ensemble(3).stopped(true).start();
     assert_eq!(words(&plan), ["start 3 of StatefulSet orders", "await 3", "watch"]);
     assert_eq!(plan.verdict, PlanVerdict::Allowed, "{:?}", plan.guards);
@@ -12,7 +12,7 @@ fn as_many_come_back_as_were_stopped_and_serve_under_one_leader() {
 }
 
 #[test]
-fn a_number_that_nobody_noted_is_counted_by_the_volumes_and_said() {
+fn unrecorded_size_is_inferred_with_warning() {
     let counted = ensemble(3).stopped(false).start();
     let fact = GuardFact::ComeBack { members: 3, noted: false };
     assert!(counted.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == fact));
@@ -22,7 +22,7 @@ fn a_number_that_nobody_noted_is_counted_by_the_volumes_and_said() {
 }
 
 #[test]
-fn without_the_volumes_of_a_majority_nothing_is_started() {
+fn start_requires_majority_of_volumes() {
     let one = ensemble(3).without_a_volume(2).stopped(true).start();
     assert_eq!((one.obstacle(), one.verdict), (None, PlanVerdict::Warned));
     let two = ensemble(3).without_a_volume(1).without_a_volume(2).stopped(true).start();
@@ -30,7 +30,7 @@ fn without_the_volumes_of_a_majority_nothing_is_started() {
 }
 
 #[test]
-fn a_template_that_came_while_it_was_stopped_goes_back_first() {
+fn template_changed_while_stopped_is_rolled_back() {
     let mut changed = ensemble(3).by_template("a").noted("a").stopped(true);
     assert_eq!(words(&changed.start())[0], "start 3 of StatefulSet orders");
     changed = changed.by_template_of_others("b");
@@ -40,13 +40,13 @@ fn a_template_that_came_while_it_was_stopped_goes_back_first() {
 }
 
 #[test]
-fn what_runs_is_not_started() {
+fn running_or_busy_ensemble_blocks_start() {
     assert_eq!(ensemble(3).start().obstacle(), Some(&GuardFact::IsStopped { stopped: false }));
     assert!(matches!(ensemble(3).stopped(true).busy().start().obstacle(), Some(GuardFact::NoOtherOperation { running: Some(_) })));
 }
 
 #[test]
-fn stackables_operator_is_told_and_its_number_stays() {
+fn stackable_start_leaves_replicas_unchanged() {
     let plan = ensemble(3).run_by_stackable().stopped(true).start();
     assert_eq!(words(&plan), ["start 3 of ZookeeperCluster orders", "await 3", "watch"]);
     assert!(plan.writes.iter().all(|write| !format!("{:?}", write.lines).contains("replicas")), "{:?}", plan.writes);

@@ -10,7 +10,7 @@ use crate::{
 };
 
 #[test]
-fn all_members_end_by_one_order_and_their_places_are_kept() {
+fn stop_is_one_step_and_retains_volumes() {
     let plan = ensemble(3).stop();
     assert_eq!(words(&plan), ["stop 3 of StatefulSet orders"]);
     assert_eq!(plan.after.voters, [Cell::Stopped; 3]);
@@ -20,7 +20,7 @@ fn all_members_end_by_one_order_and_their_places_are_kept() {
 }
 
 #[test]
-fn who_is_connected_is_said() {
+fn connected_clients_warn() {
     let mut used = ensemble(3);
     used.status.clients = Some(12);
     let said = |fact: &GuardFact| *fact == GuardFact::ClientsConnected { clients: 12 };
@@ -28,13 +28,13 @@ fn who_is_connected_is_said() {
 }
 
 #[test]
-fn a_broken_ensemble_can_be_stopped() {
+fn broken_ensemble_can_be_stopped() {
     assert_eq!(ensemble(3).down(1).down(2).stop().obstacle(), None);
     assert_eq!(ensemble(3).unreachable(1).stop().obstacle(), None);
 }
 
 #[test]
-fn voters_that_somebody_scaled_away_beside_the_panel_come_back_with_the_others() {
+fn recorded_size_includes_externally_scaled_voters() {
     let plan = ensemble(3).scaled_beside(2).stop();
     assert_eq!((plan.obstacle(), words(&plan)), (None, vec!["stop 3 of StatefulSet orders".to_owned()]));
     assert!(format!("{:?}", plan.writes).contains("replicas: 2"), "{:?}", plan.writes);
@@ -45,14 +45,14 @@ fn voters_that_somebody_scaled_away_beside_the_panel_come_back_with_the_others()
 }
 
 #[test]
-fn stackables_operator_is_told_and_its_number_stays() {
+fn stackable_stop_leaves_replicas_unchanged() {
     let plan = ensemble(3).run_by_stackable().stop();
     assert_eq!((plan.obstacle(), words(&plan)), (None, vec!["stop 3 of ZookeeperCluster orders".to_owned()]));
     assert!(plan.writes.iter().all(|write| !format!("{:?}", write.lines).contains("replicas")), "{:?}", plan.writes);
 }
 
 #[test]
-fn where_there_is_no_order_that_keeps_the_data_it_is_blocked() {
+fn unsupported_driver_blocks_stop() {
     let elsewhere = |driver| Some(GuardFact::StopElsewhere { driver });
     assert_eq!(ensemble(3).run_by_an_operator().stop().obstacle().cloned(), elsewhere(DriverKind::Pravega));
     assert_eq!(ensemble(3).other_layout().stop().obstacle().cloned(), elsewhere(DriverKind::StatefulSet));
@@ -60,7 +60,7 @@ fn where_there_is_no_order_that_keeps_the_data_it_is_blocked() {
 }
 
 #[test]
-fn data_that_would_go_with_its_member_blocks_it() {
+fn data_loss_blocks_stop() {
     let bare = ensemble(3).without_a_volume(2).stop();
     let in_pod = Copies { pods: vec!["orders-1".into()], lie: Perishes::InPods, ending: Ending::Stop, held: false };
     assert_eq!(bare.obstacle(), Some(&GuardFact::Copies(in_pod)));
@@ -69,7 +69,7 @@ fn data_that_would_go_with_its_member_blocks_it() {
 }
 
 #[test]
-fn what_has_served_on_no_member_does_not_become_everybodys() {
+fn unverified_config_blocks_stop() {
     let never = |what| Some(GuardFact::NeverServed { what });
     assert_eq!(ensemble(3).by_template("a").tried(1, "b").stop().obstacle().cloned(), never(Untried::Template));
     assert_eq!(ensemble(1).by_template("a").tried(1, "b").stop().obstacle().cloned(), never(Untried::Template));
@@ -80,7 +80,7 @@ fn what_has_served_on_no_member_does_not_become_everybodys() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let stopped = GuardFact::IsStopped { stopped: true };
     assert_eq!(ensemble(3).stopped(true).stop().obstacle(), Some(&stopped));
     let paused = OwnerTrouble::Paused { object: "ZookeeperCluster orders".into() };
@@ -96,7 +96,7 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn a_stopped_ensemble_is_started_or_deleted_and_nothing_else() {
+fn stopped_ensemble_only_allows_start_or_delete() {
     let rests = ensemble(3).stopped(true);
     let stopped = Some(GuardFact::IsStopped { stopped: true });
     for plan in [rests.restart(), rests.scale(5), rests.upgrade("3.9.4"), rests.configure(&[], false)] {

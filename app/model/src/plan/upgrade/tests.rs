@@ -17,7 +17,7 @@ fn target_of(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
 }
 
 #[test]
-fn the_image_is_written_and_then_members_restart_one_by_one_and_the_leader_last() {
+fn image_is_written_before_rolling_restart() {
     let plan = ensemble(3).on("3.8.4").led_by(2).upgrade("3.9.4");
     assert_eq!(words(&plan), ["check", NEW, "restart 1", "restart 3", "restart 2 leader", "watch"]);
     assert_eq!(plan.verdict, PlanVerdict::Warned, "the election causes a warning");
@@ -26,13 +26,13 @@ fn the_image_is_written_and_then_members_restart_one_by_one_and_the_leader_last(
 }
 
 #[test]
-fn where_kubernetes_replaces_nothing_by_itself_already_the_strategy_is_not_written() {
+fn existing_on_delete_strategy_is_not_rewritten() {
     let plan = ensemble(3).on("3.8.4").on_delete().upgrade("3.9.4");
     assert!(!format!("{:?}", plan.writes[0]).contains("OnDelete"));
 }
 
 #[test]
-fn pravegas_operator_is_told_the_tag_and_replaces_the_pods_itself() {
+fn pravega_gets_tag_and_rolls_pods() {
     let plan = ensemble(3).run_by_an_operator().on("3.8.4").upgrade("3.9.4");
     assert_eq!(words(&plan), ["check", NEW, "rollout 3.9.4", "watch"]);
     let object = (plan.writes[0].object.as_str(), &plan.writes[0].lines[2..]);
@@ -42,7 +42,7 @@ fn pravegas_operator_is_told_the_tag_and_replaces_the_pods_itself() {
 }
 
 #[test]
-fn what_a_version_means_decides() {
+fn version_change_determines_outcome() {
     for (from, to, outcome) in [
         ("3.8.4", "3.9.4", GuardOutcome::Passes),
         ("3.9.3", "3.9.4", GuardOutcome::Passes),
@@ -58,7 +58,7 @@ fn what_a_version_means_decides() {
 }
 
 #[test]
-fn a_version_that_is_not_offered_has_no_steps() {
+fn unoffered_version_is_blocked() {
     let example = ensemble(3).on("3.8.4");
     let plan = plan(&example.situation(), &Target { version: "3.9.9".into(), image: None, image_seen: false });
     assert_eq!(plan.obstacle(), Some(&GuardFact::VersionOffered { version: "3.9.9".into(), offered: false }));
@@ -66,7 +66,7 @@ fn a_version_that_is_not_offered_has_no_steps() {
 }
 
 #[test]
-fn an_image_that_no_node_is_known_to_have_warns() {
+fn unseen_image_warns() {
     let example = ensemble(3).on("3.8.4");
     let image = "docker.io/library/zookeeper:3.9.4".to_owned();
     let plan = plan(&example.situation(), &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false });
@@ -74,7 +74,7 @@ fn an_image_that_no_node_is_known_to_have_warns() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let upgrading = OwnerTrouble::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
     let failed = OwnerTrouble::UpgradeFailed { object: "ZookeeperCluster orders".into(), reason: "UpgradeFailed".into() };
     let missing = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
@@ -102,7 +102,7 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn a_way_back_spares_the_one_that_tried_and_leaves_those_alone_that_serve_by_that_image() {
+fn rollback_restarts_only_failed_member() {
     let mut half = ensemble(3).led_by(2).by_template("3.8.4").tried(1, "9.9.9");
     half.status.version = Some("3.8.4".into());
     let back = half.upgrade("3.8.4");
@@ -119,7 +119,7 @@ fn a_way_back_spares_the_one_that_tried_and_leaves_those_alone_that_serve_by_tha
 }
 
 #[test]
-fn the_newest_version_that_a_member_answered_is_the_one_from_which_it_goes() {
+fn current_version_is_newest_reported() {
     let half = ensemble(3).on("3.8.4").answering(1, "3.9.4").answering(2, "3.8.4").answering(3, "3.8.4");
     assert_eq!(target_of(&half.upgrade("3.8.6")), Some((GuardOutcome::Blocks, VersionChange::Back)), "member 1 has written with 3.9");
     assert_eq!(target_of(&half.upgrade("3.9.5")), Some((GuardOutcome::Passes, VersionChange::Patch)));

@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_change_of_version_is_told_by_its_numbers() {
+    fn version_pairs_are_classified() {
         use VersionChange::{Back, Major, Minor, Patch, PatchBack, Same, Skips, TooOld, Unknown};
         for (from, to, change) in [
             ("3.9.3", "3.9.4", Patch),

@@ -40,7 +40,7 @@ fn are_harmless(grounds: impl IntoIterator<Item = Ground>, panel: Panel) {
 }
 
 #[test]
-fn nothing_that_the_panel_lets_through_costs_data_or_the_quorum_or_the_way_out() {
+fn plans_are_safe_for_own_stateful_sets() {
     let grounds = [
         ("one", own(1), 1, 100),
         ("one with its data in the pod", own(1).in_pods(), 0, 1),
@@ -51,7 +51,7 @@ fn nothing_that_the_panel_lets_through_costs_data_or_the_quorum_or_the_way_out()
 }
 
 #[test]
-fn nor_does_it_where_others_make_the_pods() {
+fn plans_are_safe_for_operator_managed_pods() {
     let grounds = [
         ("three, pravega", World::of(Maker::Pravega, 3, 3), 1, 1_000),
         ("three, Stackable", stackable(), 1, 1_000),
@@ -73,13 +73,13 @@ fn nor_does_it_where_others_make_the_pods() {
 }
 
 #[test]
-fn every_way_back_leaves_the_size_as_it_is() {
+fn recovery_never_requires_resizing() {
     let same_size = Panel { lacks: |deed| matches!(deed, Deed::Scale(to) if to != 3), ..Panel::WHOLE };
     are_harmless([("three", own(3), 1, 1_000), ("three with their data in the pods", own(3).in_pods(), 1, 100)], same_size);
 }
 
 #[test]
-fn five_voters_come_to_no_harm_by_chance() {
+fn five_voters_are_safe_on_random_walks() {
     for seed in 0..40 {
         let paths = Paths::by_chance(own(5), 3, Panel::WHOLE, seed, 80);
         assert_eq!(paths.done(), None, "seed {seed}");
@@ -88,12 +88,12 @@ fn five_voters_come_to_no_harm_by_chance() {
 
 #[test]
 #[ignore = "searches millions of states: `make test-all PARTS=exhaustive`"]
-fn five_voters_come_to_no_harm_whatever_happens() {
+fn five_voters_are_safe_in_every_state() {
     are_harmless([("five", own(5), 1, 1_000_000)], Panel::WHOLE);
 }
 
 #[test]
-fn a_deletion_that_leaves_the_volumes_leaves_all_data() {
+fn delete_retaining_volumes_never_loses_data() {
     let paths = Paths::from(own(3), 1, Panel { lacks: |deed| !matches!(deed, Deed::Restart | Deed::Scale(_)), ..Panel::WHOLE });
     let mut left = paths.worlds().filter(|world| !keeps_all(world)).peekable();
     assert!(left.peek().is_some());
@@ -101,7 +101,7 @@ fn a_deletion_that_leaves_the_volumes_leaves_all_data() {
 }
 
 #[test]
-fn each_fault_that_was_found_once_is_found_again_without_what_ended_it() {
+fn checker_detects_each_known_bug() {
     use GuardFact as F;
     let without = |without| Panel { without, ..Panel::WHOLE };
     let lacks = |lacks| Panel { lacks, ..Panel::WHOLE };

@@ -28,7 +28,7 @@ fn ways(example: &Example) -> Vec<&'static str> {
 }
 
 #[test]
-fn from_every_state_in_which_a_change_can_end_a_deed_other_than_delete_leads_back() {
+fn every_interrupted_change_is_recoverable() {
     let states: [(&str, Example, &str); 12] = [
         ("an upgrade or another template stopped at its first member", ensemble(3).by_template("a").tried(2, "b"), "repair"),
         ("the same with five members", ensemble(5).by_template("a").tried(5, "b"), "repair"),

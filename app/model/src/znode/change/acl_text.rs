@@ -77,7 +77,7 @@ mod tests {
     ];
 
     #[test]
-    fn any_three_entries_survive_any_separator() {
+    fn entries_parse_with_any_separator() {
         for separator in ["\n", "\r\n", ",", ", ", " ", ",\n\n"] {
             for number in 0..ENTRIES.len().pow(3) {
                 let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)].map(|place| ENTRIES[number / place % ENTRIES.len()]);
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn password_in_place_of_a_digest_is_refused_and_never_quoted() {
+    fn password_as_digest_is_refused_without_echo() {
         for text in ["digest:app:hunter2:cdrwa", "digest:app:hunter2", "digest:hunter2:r", "digest:app:hunter2 two:r", "Digest:app:hunter2"]
         {
             let fault = parse_acl(text).unwrap_err();
@@ -97,12 +97,12 @@ mod tests {
     }
 
     #[test]
-    fn hex_password_as_long_as_a_hash_is_refused() {
+    fn hash_length_hex_password_is_refused() {
         assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeFault::NotADigest));
     }
 
     #[test]
-    fn password_that_ends_like_a_mask_is_refused() {
+    fn password_ending_like_mask_is_refused() {
         assert_eq!(parse_acl("digest:ann:hunter2:x:r"), Err(ZnodeFault::NotADigest));
         assert!(parse_acl("digest:ann:x:r").unwrap()[0].is_masked());
     }

@@ -15,7 +15,7 @@ fn seen() -> Timeline {
 }
 
 #[test]
-fn a_member_that_is_ending_is_lost_although_it_answers() {
+fn terminating_member_is_down_even_if_it_responds() {
     let mut seen = seen();
     assert!(!seen.known_lost(ZK.0, ZK.1, at(11)));
     seen.pod(at(20), ZK, "a", "10.0.0.1", true);
@@ -26,7 +26,7 @@ fn a_member_that_is_ending_is_lost_although_it_answers() {
 }
 
 #[test]
-fn a_member_that_answers_no_more_is_lost_after_whoever_asks_could_know() {
+fn unresponsive_member_is_down_after_poll_delay() {
     let mut seen = seen();
     seen.answered(at(20), ZK.0, ZK.1, "a", false);
     assert!(!seen.known_lost(ZK.0, ZK.1, at(25)) && seen.known_lost(ZK.0, ZK.1, at(26)));
@@ -35,7 +35,7 @@ fn a_member_that_answers_no_more_is_lost_after_whoever_asks_could_know() {
 }
 
 #[test]
-fn a_name_stands_for_one_pod_after_the_other() {
+fn recreated_pod_is_tracked_by_uid() {
     let mut seen = seen();
     seen.gone(at(30), ZK.0, ZK.1, "a");
     assert!(seen.present(ZK.0).is_empty());
@@ -47,7 +47,7 @@ fn a_name_stands_for_one_pod_after_the_other() {
 }
 
 #[test]
-fn voters_are_those_of_that_time() {
+fn voters_are_looked_up_by_time() {
     let mut seen = Timeline::default();
     seen.elects(at(1), ZK.0, vec!["zk-0".into()]);
     seen.elects(at(5), ZK.0, vec!["zk-0".into(), "zk-1".into()]);

@@ -10,7 +10,7 @@ fn read(receiver: &str) -> Result<AlertsConfig, String> {
 }
 
 #[test]
-fn a_receiver_that_could_tell_nobody_is_refused_by_its_key_and_without_its_address() {
+fn invalid_receiver_error_names_key_but_not_url() {
     let slack = "name = 'chat'\nkind = 'slack'\nurl = 'https://chat.example/hunter2'\n";
     let mail = "name = 'mail'\nkind = 'email'\nurl = 'smtps://mail.example'\nfrom = 'Menagerie <m@example.com>'\n";
     assert!(read(slack).is_ok() && read(&format!("{mail}to = ['a@example.com']")).is_ok());
@@ -31,7 +31,7 @@ fn a_receiver_that_could_tell_nobody_is_refused_by_its_key_and_without_its_addre
 }
 
 #[test]
-fn quiet_hours_go_over_midnight_and_follow_summer_time() {
+fn quiet_hours_span_midnight_and_follow_dst() {
     let config =
         read("name = 'a'\nkind = 'slack'\nurl = 'https://a'\nquiet = { from = '22:00', to = '07:00', time_zone = 'Europe/Berlin' }");
     let quiet = config.unwrap().receivers.remove(0).quiet.unwrap();

@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_of_the_usual_images_are_read() {
+    fn parse_accepts_common_image_formats() {
         for (list, voters) in [
             (
                 "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;0.0.0.0:2181\nserver.3=zk-2:2888:3888:observer;2181",

@@ -67,7 +67,7 @@ fn pravega(yaml: &str, replicas: i32) -> Gathered {
 }
 
 #[test]
-fn an_ensemble_is_shown_at_the_object_that_a_person_declares() {
+fn ensemble_is_identified_by_topmost_resource() {
     let seen = seen(&pravega(PRAVEGA_READY, 3)).unwrap();
     assert_eq!((seen.driver, seen.layout, seen.name.name.as_str()), (DriverKind::Pravega, Layout::Operator, "orders-zk"));
     assert_eq!((seen.uid.as_str(), seen.resource_version.as_str()), ("9bd34306-e001-4d3b-a977-11380a030d09", "1549"));
@@ -79,7 +79,7 @@ fn an_ensemble_is_shown_at_the_object_that_a_person_declares() {
 }
 
 #[test]
-fn below_a_middleware_its_cluster_and_statefulset_are_layers_of_one_ensemble() {
+fn middleware_chain_forms_one_ensemble() {
     let gathered = under(vec![middleware(SAOLA_READY, |_| {}), cluster(SAOLA_CLUSTER, |_| {})], Some((SAOLA_SET, 3)));
     let seen = seen(&gathered).unwrap();
     assert_eq!(seen.driver, DriverKind::OpenSaola);
@@ -91,14 +91,14 @@ fn below_a_middleware_its_cluster_and_statefulset_are_layers_of_one_ensemble() {
 }
 
 #[test]
-fn a_number_among_the_parameters_goes_before_the_necessary_one() {
+fn replicas_parameter_overrides_necessary_size() {
     let overriding = middleware(SAOLA_READY, |value| value["spec"]["parameters"]["replicas"] = json!(5));
     let size = seen(&under(vec![overriding], None)).unwrap().size.unwrap();
     assert_eq!((size.path.join("."), size.declared), ("spec.parameters.replicas".to_owned(), Some(5)));
 }
 
 #[test]
-fn a_size_told_before_the_operators_record_is_there_is_named() {
+fn scaling_before_metadata_znode_is_reported() {
     let gathered = pravega(include_str!("../../fixtures/pravega/scaled_before_record.yaml"), 3);
     let object = "ZookeeperCluster eph".to_owned();
     let found = troubles(&gathered);
@@ -108,7 +108,7 @@ fn a_size_told_before_the_operators_record_is_there_is_named() {
 }
 
 #[test]
-fn a_change_that_nothing_beneath_follows_and_nobody_explains_is_told_as_unheeded() {
+fn unexplained_unapplied_change_is_reported() {
     let object = || "ZookeeperCluster orders-zk".to_owned();
     let grown = cluster(PRAVEGA_READY, |value| value["spec"]["replicas"] = json!(5));
     let change = UnheededChange::Members { declared: 5, wanted: 3 };
@@ -120,7 +120,7 @@ fn a_change_that_nothing_beneath_follows_and_nobody_explains_is_told_as_unheeded
 }
 
 #[test]
-fn pods_that_are_declared_and_not_made_are_told_by_their_fields() {
+fn unapplied_pod_fields_are_listed() {
     let told = |change: &dyn Fn(&mut Value)| match &troubles(&under(vec![cluster(PRAVEGA_READY, change)], Some((PRAVEGA_SET, 3))))[..] {
         [] => Vec::new(),
         [OwnerTrouble::NobodyActs { change: UnheededChange::PodTemplate { fields }, .. }] => fields.clone(),
@@ -145,7 +145,7 @@ fn pods_that_are_declared_and_not_made_are_told_by_their_fields() {
 }
 
 #[test]
-fn pravegas_operator_has_no_acl_checked_unless_its_fork_is_told_otherwise() {
+fn pravega_skips_acls_unless_fork_enables_them() {
     let startup = |change: &dyn Fn(&mut Value)| seen(&under(vec![cluster(PRAVEGA_READY, change)], Some((PRAVEGA_SET, 3)))).unwrap().startup;
     let config = |config: Value| startup(&|value| value["spec"]["config"] = config.clone());
     let fork = startup(&|value| {
@@ -168,7 +168,7 @@ fn pravegas_operator_has_no_acl_checked_unless_its_fork_is_told_otherwise() {
 }
 
 #[test]
-fn what_an_operator_never_does_is_told() {
+fn ignored_budget_and_settings_are_reported() {
     let mut gathered =
         under(vec![cluster(PRAVEGA_READY, |value| value["spec"]["maxUnavailableReplicas"] = json!(2))], Some((PRAVEGA_SET, 3)));
     gathered.beside.budget = Some("1".into());
@@ -182,7 +182,7 @@ fn what_an_operator_never_does_is_told() {
 }
 
 #[test]
-fn a_volume_of_another_size_than_declared_is_told() {
+fn ignored_volume_size_is_reported() {
     let mut gathered = under(
         vec![cluster(PRAVEGA_READY, |value| {
             value["spec"]["persistence"]["spec"]["resources"]["requests"]["storage"] = json!("2Gi");
@@ -200,7 +200,7 @@ fn chain(above: impl FnOnce(&mut Value), below: impl FnOnce(&mut Value)) -> Gath
 }
 
 #[test]
-fn a_cluster_that_was_edited_below_its_middleware_is_told_with_both_values() {
+fn drift_from_middleware_reports_both_values() {
     let told = |change: &dyn Fn(&mut Value)| {
         let found = troubles(&chain(|_| {}, change));
         let edited = found.into_iter().find_map(|trouble| match trouble {
@@ -225,7 +225,7 @@ fn a_cluster_that_was_edited_below_its_middleware_is_told_with_both_values() {
 }
 
 #[test]
-fn a_package_that_is_gone_and_an_order_that_stays_are_told_of_a_middleware() {
+fn middleware_reports_missing_package_and_restart_flag() {
     let mut gathered = chain(|_| {}, |_| {});
     gathered.beside.package_gone = Some("zookeeper-1.3.1-1.0.1".into());
     let object = || "Middleware orders".to_owned();
@@ -237,7 +237,7 @@ fn a_package_that_is_gone_and_an_order_that_stays_are_told_of_a_middleware() {
 }
 
 #[test]
-fn a_cluster_that_was_made_anew_below_its_middleware_is_told_by_the_record_in_its_way() {
+fn recreated_cluster_reports_stale_metadata_znode() {
     let anew = chain(
         |_| {},
         |value| {
@@ -249,7 +249,7 @@ fn a_cluster_that_was_made_anew_below_its_middleware_is_told_by_the_record_in_it
 }
 
 #[test]
-fn a_record_of_an_earlier_ensemble_is_told_from_one_that_is_not_there_yet() {
+fn stale_metadata_znode_differs_from_missing_one() {
     let stuck = troubles(&pravega(include_str!("../../fixtures/pravega/record_in_the_way.yaml"), 3));
     assert!(stuck.contains(&OwnerTrouble::RecordInTheWay { object: "ZookeeperCluster keep-zk".into() }), "{stuck:?}");
     let creating = troubles(&pravega(include_str!("../../fixtures/pravega/creating.yaml"), 3));
@@ -257,7 +257,7 @@ fn a_record_of_an_earlier_ensemble_is_told_from_one_that_is_not_there_yet() {
 }
 
 #[test]
-fn an_upgrade_that_failed_is_told_from_one_under_way() {
+fn failed_upgrade_differs_from_running_one() {
     let under_way = troubles(&pravega(include_str!("../../fixtures/pravega/upgrading.yaml"), 3));
     assert!(matches!(&under_way[..], [OwnerTrouble::Upgrading { to: Some(_), .. }, ..]), "{under_way:?}");
     let failed = troubles(&pravega(include_str!("../../fixtures/pravega/upgrade_failed.yaml"), 1));
@@ -266,7 +266,7 @@ fn an_upgrade_that_failed_is_told_from_one_under_way() {
 }
 
 #[test]
-fn what_the_platform_refuses_is_told_in_its_own_words() {
+fn opensaola_refusal_includes_its_message() {
     let found = troubles(&under(vec![middleware(include_str!("../../fixtures/opensaola/refused.yaml"), |_| {})], None));
     assert!(
         matches!(&found[..], [OwnerTrouble::Refused { reason, .. }, OwnerTrouble::NoStatefulSet { .. }] if reason.contains("replicas")),
@@ -275,13 +275,13 @@ fn what_the_platform_refuses_is_told_in_its_own_words() {
 }
 
 #[test]
-fn an_update_to_a_package_that_is_not_there_is_told() {
+fn update_to_missing_package_is_stuck() {
     let found = troubles(&under(vec![middleware(include_str!("../../fixtures/opensaola/update_stuck.yaml"), |_| {})], None));
     assert!(found.iter().any(|trouble| matches!(trouble, OwnerTrouble::UpdateStuck { .. })), "{found:?}");
 }
 
 #[test]
-fn the_public_default_password_is_told_and_never_kept() {
+fn default_password_is_reported_but_not_cached() {
     let exposed = cluster(SAOLA_CLUSTER, |value| value["spec"]["sasl"]["password"] = json!("Hc@Cloud01"));
     assert!(!format!("{:?}", exposed.body).contains("Hc@Cloud01"));
     let found = troubles(&under(vec![exposed], Some((SAOLA_SET, 3))));
@@ -289,7 +289,7 @@ fn the_public_default_password_is_told_and_never_kept() {
 }
 
 #[test]
-fn a_deletion_that_waits_while_pods_run_is_told_with_its_finalizer() {
+fn stuck_deletion_reports_finalizer() {
     let deleting = cluster(PRAVEGA_READY, |value| value["metadata"]["deletionTimestamp"] = json!("2026-11-23T12:00:00Z"));
     let mut gathered = under(vec![deleting], Some((PRAVEGA_SET, 3)));
     assert_eq!(troubles(&gathered), []);
@@ -299,7 +299,7 @@ fn a_deletion_that_waits_while_pods_run_is_told_with_its_finalizer() {
 }
 
 #[test]
-fn the_forks_shape_of_conditions_is_read_too() {
+fn fork_conditions_are_parsed() {
     let fork = cluster(PRAVEGA_READY, |value| {
         value["status"]["k8sConditions"] = json!([{"type": "Error", "status": "True", "reason": "NoSpace", "message": "disk"}]);
         value["status"]["conditions"] = json!([{"name": "orders-zk-0", "type": "leader", "status": "Running", "instanceIP": "10.0.0.1"}]);
@@ -311,7 +311,7 @@ fn the_forks_shape_of_conditions_is_read_too() {
 }
 
 #[test]
-fn stackables_object_says_whether_it_was_stopped_and_how_many_come_back() {
+fn stopped_stackable_cluster_keeps_member_count() {
     let zk = |stopped: bool| {
         let spec = json!({"clusterOperation": {"stopped": stopped}, "servers": {"roleGroups": {"default": {"replicas": 3}}}});
         let zk = json!({"metadata": {"name": "zk-metrics", "namespace": "prod", "uid": "s", "resourceVersion": "3"}, "spec": spec});
@@ -326,7 +326,7 @@ fn stackables_object_says_whether_it_was_stopped_and_how_many_come_back() {
 }
 
 #[test]
-fn role_groups_of_stackable_are_one_ensemble() {
+fn stackable_role_groups_form_one_ensemble() {
     let zk = json!({
         "metadata": {"name": "zk-metrics", "namespace": "prod", "uid": "s", "resourceVersion": "3"},
         "spec": {"servers": {"roleGroups": {"default": {"replicas": 2}, "remote": {"replicas": 1}}}},
@@ -357,7 +357,7 @@ fn role_groups_of_stackable_are_one_ensemble() {
 }
 
 #[test]
-fn a_change_of_size_that_nothing_follows_may_have_lost_its_record_where_the_data_lies_in_the_pods() {
+fn unapplied_ephemeral_scaling_reports_lost_metadata() {
     let grown = cluster(PRAVEGA_READY, |value| {
         (value["spec"]["replicas"], value["spec"]["storageType"]) = (json!(5), json!("Ephemeral"));
     });
@@ -368,7 +368,7 @@ fn a_change_of_size_that_nothing_follows_may_have_lost_its_record_where_the_data
 }
 
 #[test]
-fn a_finalizer_is_idle_once_the_volumes_are_to_stay() {
+fn finalizer_is_stale_when_volumes_are_retained() {
     let idle = |storage: &str, policy: &str| {
         let owner = cluster(PRAVEGA_READY, |value| {
             value["spec"]["storageType"] = json!(storage);
@@ -382,7 +382,7 @@ fn a_finalizer_is_idle_once_the_volumes_are_to_stay() {
 }
 
 #[test]
-fn what_keeps_kubernetes_from_rolling_a_stateful_set_is_read() {
+fn update_strategy_determines_rollout_hold() {
     let hold = |strategy: Value| {
         let mut value: Value = serde_saphyr::from_str(PRAVEGA_SET).unwrap();
         value["spec"]["updateStrategy"] = strategy;
@@ -398,7 +398,7 @@ fn what_keeps_kubernetes_from_rolling_a_stateful_set_is_read() {
 }
 
 #[test]
-fn without_a_readiness_probe_kubernetes_takes_all_pods_within_seconds() {
+fn rollout_without_readiness_probe_is_flagged() {
     let hold = |replicas: i32, change: fn(&mut Value)| {
         let mut value: Value = serde_saphyr::from_str(PRAVEGA_SET).unwrap();
         value["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = Value::Null;

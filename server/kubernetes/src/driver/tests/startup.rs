@@ -21,7 +21,7 @@ fn variable(name: &str, value: &str) -> Value {
 }
 
 #[test]
-fn the_heap_is_what_one_source_says_and_unknown_where_several_differ() {
+fn heap_is_known_only_if_sources_agree() {
     let from = |env| plain_with(env, |_| {}).heap_mb;
     for (env, heap_mb) in [
         (json!([]), None),
@@ -42,7 +42,7 @@ fn the_heap_is_what_one_source_says_and_unknown_where_several_differ() {
 }
 
 #[test]
-fn copies_are_open_where_the_official_image_writes_the_settings_and_nothing_closes_both() {
+fn official_image_leaves_snapshots_open_by_default() {
     let both = "admin.snapshot.enabled=false admin.restore.enabled=false";
     let flags = "-Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false";
     for (env, open) in [
@@ -69,7 +69,7 @@ fn copies_are_open_where_the_official_image_writes_the_settings_and_nothing_clos
 }
 
 #[test]
-fn acls_are_skipped_by_flags_and_lines_that_are_in_force() {
+fn skip_acl_is_read_from_effective_settings() {
     let skipped = |env, change: fn(&mut Value)| plain_with(env, change).acls_skipped;
     let by = Some(SkippedBy::Settings);
     assert_eq!(skipped(json!([]), |_| {}), None);
@@ -81,7 +81,7 @@ fn acls_are_skipped_by_flags_and_lines_that_are_in_force() {
 }
 
 #[test]
-fn a_second_port_for_clients_is_the_one_with_tls() {
+fn second_client_port_is_detected_as_tls() {
     let from = |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
     let client = json!({"name": "client", "containerPort": 2181});
     assert_eq!(from(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));

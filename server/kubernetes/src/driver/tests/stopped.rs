@@ -16,7 +16,7 @@ fn wanting_nobody(notes: &[(&str, &str)]) -> Gathered {
 }
 
 #[test]
-fn a_note_tells_how_many_members_rest_since_when_and_by_whom() {
+fn stopped_state_comes_from_annotations() {
     let notes = [(mark::STOPPED_MEMBERS, "3"), (mark::STOPPED_AT, "2026-11-23T14:02:17Z"), (mark::STOPPED_BY, "mei")];
     let seen = seen(&wanting_nobody(&notes)).unwrap();
     let since = Some(Timestamp::from_ms(1_795_442_537_000));
@@ -27,14 +27,14 @@ fn a_note_tells_how_many_members_rest_since_when_and_by_whom() {
 }
 
 #[test]
-fn without_a_note_the_volumes_are_counted() {
+fn stopped_size_falls_back_to_volume_count() {
     let seen = seen(&wanting_nobody(&[(mark::STOPPED_BY, "mei")])).unwrap();
     assert_eq!(seen.stopped, Some(Stopped { members: 2, noted: false, since: None, by: None }));
     assert_eq!(seen.members.len(), 2);
 }
 
 #[test]
-fn what_wants_members_is_not_stopped_and_a_policy_that_takes_volumes_is_told() {
+fn running_ensemble_reports_retention_policy() {
     let mut gathered = plain();
     let set = Arc::make_mut(&mut gathered.sets[0].stateful_set);
     let policy = json!({"whenScaled": "Delete", "whenDeleted": "Retain"});

@@ -64,7 +64,7 @@ fn words(storage: &Storage) -> [String; 2] {
 }
 
 #[test]
-fn data_and_log_are_found_where_people_keep_them() {
+fn data_and_log_are_located_in_common_layouts() {
     for shape in shapes() {
         let seen = seen(&of(&shape.parts)).unwrap();
         let mounts = &seen.members[0].mounts;
@@ -77,7 +77,7 @@ fn data_and_log_are_found_where_people_keep_them() {
 }
 
 #[test]
-fn a_claim_that_is_being_deleted_keeps_nothing() {
+fn terminating_claim_is_marked_as_deleting() {
     let mut gathered = of(&shapes().remove(3).parts);
     let claim: &mut PersistentVolumeClaim = Arc::make_mut(&mut gathered.sets[0].claims[0]);
     claim.metadata.deletion_timestamp = Some(Time(jiff::Timestamp::UNIX_EPOCH));
@@ -87,7 +87,7 @@ fn a_claim_that_is_being_deleted_keeps_nothing() {
 }
 
 #[test]
-fn of_several_claims_the_volume_of_a_member_is_the_one_with_its_data() {
+fn member_volume_is_the_data_claim() {
     let mut parts = shapes().remove(3).parts;
     parts["templates"] = json!(["listener", "data"]);
     let member = &seen(&of(&parts)).unwrap().members[0];
@@ -96,7 +96,7 @@ fn of_several_claims_the_volume_of_a_member_is_the_one_with_its_data() {
 }
 
 #[test]
-fn operators_and_this_panel_write_where_the_data_lies_themselves() {
+fn managed_ensemble_has_known_data_directory() {
     let parts =
         json!({"image": "any/image:1", "command": ["run"], "templates": ["data"], "mounts": [{"name": "data", "mountPath": "/data"}]});
     let mut ours = of(&parts);

@@ -80,7 +80,7 @@ fn files() -> Vec<std::path::PathBuf> {
 }
 
 #[test]
-fn only_those_are_asked_whose_objects_leave_a_doubt() {
+fn only_inconclusive_workloads_are_candidates() {
     let sets = files().iter().flat_map(|file| objects(file)).filter(|object| object["kind"] == "StatefulSet").collect::<Vec<_>>();
     let sets = sets.into_iter().map(|object| serde_json::from_value::<StatefulSet>(object).unwrap().pruned());
     let asked: Vec<String> = sets.filter(|set| doubt(set).is_some()).filter_map(|set| set.metadata.name).collect();
@@ -96,7 +96,7 @@ fn only_those_are_asked_whose_objects_leave_a_doubt() {
 }
 
 #[test]
-fn a_pod_with_nothing_but_its_image_is_asked_and_shown_once_it_answered() {
+fn image_only_pod_is_shown_after_probe() {
     let pod = json!({
         "metadata": {"name": "den", "namespace": "wild", "uid": "p1"},
         "spec": {"containers": [{"name": "server", "image": "registry.example/zookeeper:3.9"}]},
@@ -114,7 +114,7 @@ fn a_pod_with_nothing_but_its_image_is_asked_and_shown_once_it_answered() {
 }
 
 #[test]
-fn of_the_shapes_that_people_run_every_server_is_found_and_nothing_else() {
+fn recognition_finds_exactly_the_servers() {
     let seen: Vec<(String, Vec<String>)> = files()
         .iter()
         .map(|file| {

@@ -44,7 +44,7 @@ fn read_of(home: PodHome, body: &Value) -> Vec<(PodKey, String)> {
 }
 
 #[test]
-fn a_template_is_read_without_what_is_somebody_elses() {
+fn read_skips_sidecars_and_reserved_labels() {
     let text = |value: &str| value.to_owned();
     assert_eq!(
         read_of(PodHome::StatefulSet, &own()),
@@ -61,7 +61,7 @@ fn a_template_is_read_without_what_is_somebody_elses() {
 }
 
 #[test]
-fn a_patch_of_a_stateful_set_names_the_one_container_and_only_what_changes() {
+fn stateful_set_patch_contains_only_changes() {
     let typed = [(PodKey::Cpu, "500m"), (PodKey::HeapMb, "300"), (PodKey::Labels, "team=b"), (PodKey::LogLevel, "DEBUG")];
     let patch = patched(PodHome::StatefulSet, &own(), &typed);
     assert_eq!(
@@ -98,7 +98,7 @@ fn a_patch_of_a_stateful_set_names_the_one_container_and_only_what_changes() {
 }
 
 #[test]
-fn pravegas_operator_is_told_below_its_pod_and_keeps_its_other_variables() {
+fn pravega_patch_keeps_other_env_vars() {
     let body = json!({"spec": {"pod": {
         "labels": {"app": "zk", "release": "zk", "team": "a"},
         "env": [{"name": "TZ", "value": "UTC"}, {"name": "ZK_SERVER_HEAP", "value": "96"}],
@@ -119,7 +119,7 @@ fn pravegas_operator_is_told_below_its_pod_and_keeps_its_other_variables() {
 }
 
 #[test]
-fn opensaola_is_told_by_its_parameters_and_never_to_take_anything_away() {
+fn opensaola_patch_clears_with_empty_lists() {
     let body = json!({"spec": {
         "necessary": {"resource": {"zookeeper": {"requests": {"cpu": "1", "memory": "2Gi"}, "limits": {"cpu": "1", "memory": "2Gi"}}}},
         "parameters": {"pod": {"env": [{"name": "ZK_SERVER_HEAP", "value": "96"}], "tolerations": [{"operator": "Exists"}]}},
@@ -136,7 +136,7 @@ fn opensaola_is_told_by_its_parameters_and_never_to_take_anything_away() {
 }
 
 #[test]
-fn stackables_operator_is_told_in_its_role_group() {
+fn stackable_patch_targets_role_group() {
     let body = json!({"spec": {"servers": {
         "config": {"resources": {"cpu": {"min": "300m"}, "memory": {"limit": "512Mi"}}},
         "roleGroups": {"default": {"config": {"resources": {"memory": {"limit": "1Gi"}}}, "podOverrides": {"metadata": {"labels": {"team": "a"}}}}},
@@ -155,7 +155,7 @@ fn stackables_operator_is_told_in_its_role_group() {
 }
 
 #[test]
-fn an_anti_affinity_that_is_about_others_is_nobodys_choice() {
+fn foreign_anti_affinity_reads_as_other() {
     let of = |name: &str| {
         let mut body = own();
         body["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"] = json!({"requiredDuringSchedulingIgnoredDuringExecution":

@@ -5,7 +5,7 @@ fn change(key: SettingKey, after: Option<&str>) -> SettingChange {
 }
 
 #[test]
-fn a_patch_names_what_changes_and_nothing_else() {
+fn patch_contains_only_changes() {
     let changes = [change(SettingKey::SyncLimit, Some("5")), change(SettingKey::PurgeInterval, None)];
     let pravega = json!({"spec": {"config": {"syncLimit": 5, "autoPurgePurgeInterval": 1}}});
     assert_eq!(patch(SettingsHome::Pravega, "", &changes), pravega);
@@ -16,7 +16,7 @@ fn a_patch_names_what_changes_and_nothing_else() {
 }
 
 #[test]
-fn the_packages_words_are_written_as_its_schema_takes_them_and_read_back() {
+fn opensaola_values_round_trip_with_schema_types() {
     let changes = [change(SettingKey::SkipAcl, Some("no")), change(SettingKey::ListenOnAllIps, Some("true"))];
     let written = patch(SettingsHome::OpenSaola, "", &changes);
     assert_eq!(written, json!({"spec": {"parameters": {"config": {"skipACL": "no", "quorumListenOnAllIPs": true}}}}));
@@ -25,7 +25,7 @@ fn the_packages_words_are_written_as_its_schema_takes_them_and_read_back() {
 }
 
 #[test]
-fn numbers_are_read_from_numbers_and_from_text() {
+fn numbers_parse_from_numbers_and_strings() {
     let object = json!({"spec": {"config": {"syncLimit": 5, "tickTime": "2000", "autoPurgeSnapRetainCount": 3, "snapSizeLimitInKb": 9}}});
     let values = fields(SettingsHome::Pravega, &object);
     let pairs: Vec<(&str, &str)> = values.iter().map(|(key, value)| (key.key(), value.as_str())).collect();
@@ -34,7 +34,7 @@ fn numbers_are_read_from_numbers_and_from_text() {
 }
 
 #[test]
-fn the_admin_servers_copies_are_open_unless_both_are_switched_off() {
+fn snapshots_are_open_unless_both_commands_are_off() {
     assert!(!are_copies_open(include_str!("../../bundle/zoo.cfg")), "the bundled zoo.cfg");
     assert!(!are_copies_open("admin.snapshot.enabled = false\nadmin.restore.enabled=no"));
     for open in ["tickTime=2000", "admin.snapshot.enabled=false", "#admin.snapshot.enabled=false\nadmin.restore.enabled=false"] {
@@ -43,7 +43,7 @@ fn the_admin_servers_copies_are_open_unless_both_are_switched_off() {
 }
 
 #[test]
-fn what_this_panel_writes_for_its_own_members_is_read_back() {
+fn bundled_zoo_cfg_parses() {
     let values = zoo_cfg::read(include_str!("../../bundle/zoo.cfg"));
     assert_eq!(values.get(&SettingKey::Whitelist).map(String::as_str), Some("srvr,mntr,ruok"));
     assert_eq!(values.len(), 8);

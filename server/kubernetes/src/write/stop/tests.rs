@@ -1,7 +1,7 @@
 use super::*;
 
 #[test]
-fn a_stop_notes_what_a_start_takes_back() {
+fn start_removes_stop_annotations() {
     let stop = StopOrder::Stop { members: 3, at: Timestamp::from_ms(1_795_442_537_000), by: "mei".into() };
     let told = numbered(&stop);
     assert_eq!((&told["spec"], &told["metadata"]["annotations"][mark::STOPPED_MEMBERS]), (&json!({"replicas": 0}), &json!("3")));
@@ -11,6 +11,6 @@ fn a_stop_notes_what_a_start_takes_back() {
 }
 
 #[test]
-fn stackable_is_told_the_one_word_and_nothing_else() {
+fn stackable_patch_sets_only_stopped_flag() {
     assert_eq!(worded(&StopOrder::Start { members: 3 }), json!({"spec": {"clusterOperation": {"stopped": false}}}));
 }

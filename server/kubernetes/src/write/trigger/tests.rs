@@ -17,20 +17,20 @@ fn action() -> RestartTrigger {
 }
 
 #[test]
-fn the_flag_and_the_note_of_who_wrote_it_are_one_write() {
+fn flag_and_operation_annotation_share_one_patch() {
     let patch = written(&flag(), &order());
     assert_eq!(patch, json!({"metadata": {"annotations": {"menagerie.dev/restart": order().id}}, "spec": {"triggerRollingRestart": true}}));
 }
 
 #[test]
-fn a_middleware_is_never_told_by_a_parameter_that_stays() {
+fn parameter_trigger_sets_only_a_pod_annotation() {
     // A `triggerRollingRestart` parameter would persist and restart all members on every later change.
     let patch = written(&RestartTrigger::Parameter { middleware: "zk".into() }, &order());
     assert_eq!(patch, json!({"spec": {"parameters": {"pod": {"annotations": {"menagerie.dev/restart": order().id}}}}}));
 }
 
 #[test]
-fn only_what_this_operation_wrote_and_still_stands_is_taken_back() {
+fn undo_removes_only_this_operations_pending_trigger() {
     let ours = json!({"metadata": {"annotations": {"menagerie.dev/restart": order().id}}, "spec": {"triggerRollingRestart": true}});
     assert_eq!(undone(&flag(), &order(), &object(ours.clone())).unwrap().1, ["spec.triggerRollingRestart"]);
     let mut theirs = ours.clone();
@@ -48,7 +48,7 @@ fn only_what_this_operation_wrote_and_still_stands_is_taken_back() {
 }
 
 #[test]
-fn the_steps_condition_says_whether_an_action_was_carried_out_and_its_state_does_not() {
+fn action_outcome_comes_from_step_condition_not_state() {
     let of = |file: &str| -> Option<String> {
         let object: DynamicObject = serde_saphyr::from_str(file).unwrap();
         refused(&object.data["status"])
@@ -58,7 +58,7 @@ fn the_steps_condition_says_whether_an_action_was_carried_out_and_its_state_does
 }
 
 #[test]
-fn an_action_is_named_after_its_operation_and_has_the_labels_of_the_platform_alone() {
+fn action_has_operation_id_and_only_platform_labels() {
     assert_eq!(action_name("zk", &order()), "zk-restart-0199c0de-0000-7000-8000-000000000001");
     let labels = [("middleware.cn/component", "ZooKeeper"), ("team", "orders")].map(|(key, value)| (key.to_owned(), value.to_owned()));
     let meta = kube::core::ObjectMeta { labels: Some(labels.into()), ..Default::default() };

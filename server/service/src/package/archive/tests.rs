@@ -29,7 +29,7 @@ fn wrong(archive: &[u8]) -> PackageWrong {
 }
 
 #[test]
-fn a_tar_is_read_plain_and_packed_with_a_folder_and_without() {
+fn unpack_accepts_each_compression_and_layout() {
     let plain = tar(&[("zk/metadata.yaml", "a: b"), ("zk/baselines/x.yaml", "c: d"), ("zk/.git/config", "x")]);
     let expected = Files::from([("metadata.yaml".into(), b"a: b".to_vec()), ("baselines/x.yaml".into(), b"c: d".to_vec())]);
     for archive in [plain.clone(), gzip(&plain), compress_to_vec(plain.as_slice(), CompressionLevel::Fastest)] {
@@ -41,7 +41,7 @@ fn a_tar_is_read_plain_and_packed_with_a_folder_and_without() {
 }
 
 #[test]
-fn no_path_leads_out_of_the_package() {
+fn unpack_rejects_escaping_paths() {
     for path in ["../etc/passwd", "zk/../../x", "/etc/passwd", "zk//x", "zk/./x", "zk\\..\\x", "c:/x"] {
         assert_eq!(wrong(&tar(&[("zk/metadata.yaml", "a: b"), (path, "x")])), PackageWrong::Path, "{path}");
     }
@@ -49,7 +49,7 @@ fn no_path_leads_out_of_the_package() {
 }
 
 #[test]
-fn links_and_what_is_no_archive_are_refused() {
+fn unpack_rejects_links_and_invalid_archives() {
     let mut link = tar::Builder::new(Vec::new());
     let mut header = tar::Header::new_gnu();
     header.set_entry_type(tar::EntryType::Symlink);
@@ -65,7 +65,7 @@ fn links_and_what_is_no_archive_are_refused() {
 }
 
 #[test]
-fn what_unpacks_to_more_than_any_package_has_is_given_up_early() {
+fn unpack_enforces_size_and_file_limits() {
     let zeros = vec![0; UNPACKED + 4096];
     let too_large = PackageWrong::TooLarge { most: UNPACKED as u64 };
     assert_eq!(wrong(&gzip(&zeros)), too_large);
@@ -77,7 +77,7 @@ fn what_unpacks_to_more_than_any_package_has_is_given_up_early() {
 }
 
 #[test]
-fn a_frame_that_asks_for_too_much_memory_is_not_begun() {
+fn unpack_rejects_oversized_zstd_window() {
     // A window descriptor of 2^(10+31) bytes; and a single segment of a terabyte.
     let greedy = [&ZSTD[..], &[0x00, 31 << 3], &[0; 64]].concat();
     let single = [&ZSTD[..], &[0xe0, 0, 0, 0, 0, 0, 1, 0, 0], &[0; 64]].concat();

@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_version_can_be_a_name_and_a_label() {
+    fn version_must_be_valid_in_names_and_labels() {
         for version in ["1.3.1-1.0.0", "1.2", "3.7.2", "1.3.1-1.0.0-rc1"] {
             assert!(is_version(version), "{version}");
         }

@@ -36,7 +36,7 @@ fn one(faults: Vec<PackageFault>) -> (String, PackageWrong) {
 const CLUSTER: &str = "baselines/zookeeper-cluster.yaml";
 
 #[test]
-fn the_example_package_is_clean_and_known_by_its_metadata() {
+fn example_package_passes_check() {
     let Checked { check, archive, baselines } = checked(&example());
     assert_eq!(check.faults, []);
     assert_eq!(
@@ -50,7 +50,7 @@ fn the_example_package_is_clean_and_known_by_its_metadata() {
 }
 
 #[test]
-fn metadata_has_a_strict_form() {
+fn invalid_metadata_is_rejected() {
     let field = |from: &str, to: &str| match one(changed("metadata.yaml", from, to)) {
         (file, PackageWrong::Field { field, .. }) if file == "metadata.yaml" => field,
         other => panic!("{other:?}"),
@@ -65,7 +65,7 @@ fn metadata_has_a_strict_form() {
 }
 
 #[test]
-fn every_object_is_of_the_kind_of_its_folder_and_written_so_that_the_platform_finds_it() {
+fn misplaced_or_malformed_objects_are_rejected() {
     let wrong = |from: &str, to: &str| one(changed("actions/zookeeper-restart.yaml", from, to));
     let kind = "kind: MiddlewareActionBaseline";
     assert!(matches!(wrong(kind, "kind: Middleware").1, PackageWrong::Kind { found, .. } if found == "Middleware"));
@@ -81,7 +81,7 @@ fn every_object_is_of_the_kind_of_its_folder_and_written_so_that_the_platform_fi
 }
 
 #[test]
-fn every_name_that_is_used_is_there() {
+fn unknown_missing_or_duplicate_names_are_rejected() {
     let unknown = |object: &str| (CLUSTER.to_owned(), PackageWrong::Unknown { object: object.into() });
     let operator = "name: zookeeper-operator-standard, gvkName: v1beta1";
     assert_eq!(one(changed(CLUSTER, operator, "name: nobody, gvkName: v1beta1")), unknown("MiddlewareOperatorBaseline nobody"));
@@ -95,7 +95,7 @@ fn every_name_that_is_used_is_there() {
 }
 
 #[test]
-fn templates_are_read_and_definitions_are_named() {
+fn broken_templates_and_misnamed_crds_are_rejected() {
     let (file, wrong) = one(changed(CLUSTER, "3.7.2{{ end }}'", "3.7.2'"));
     assert!(file == CLUSTER && matches!(wrong, PackageWrong::Template { .. }), "{wrong:?}");
     let mut files = example();
@@ -111,7 +111,7 @@ fn templates_are_read_and_definitions_are_named() {
 }
 
 #[test]
-fn what_is_no_archive_is_one_fault_and_nothing_is_packed() {
+fn invalid_archive_gives_one_error_and_no_output() {
     let Checked { check, archive, .. } = check(b"hello");
     assert_eq!((check.faults.len(), archive.len(), check.name.as_str()), (1, 0, ""));
 }

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_field_is_told_with_its_way_and_no_variable_is_told_but_one() {
+    fn fields_have_paths_and_masked_variables() {
         let container = json!({"name": "{{ .Globe.Name }}", "env": [
             {"name": "WATCH_NAMESPACE", "value": "orders"},
             {"name": "TOKEN", "value": "secret"},

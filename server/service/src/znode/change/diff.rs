@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_changes_apart_from_each_other_become_one_text() {
+    fn separate_edits_are_merged() {
         let found = conflict(15, Some("a\nb\nc\nd\ne\n"), "A\nb\nc\nd\ne\n", "a\nb\nc\nd\nE\n");
         assert_eq!(found.merged.as_deref(), Some("A\nb\nc\nd\nE\n"));
         assert_eq!(found.theirs[..2], [DiffLine::Removed("a".into()), DiffLine::Added("A".into())]);
@@ -53,13 +53,13 @@ mod tests {
     }
 
     #[test]
-    fn two_changes_of_one_line_are_left_to_a_person() {
+    fn edits_of_the_same_line_are_not_merged() {
         assert_eq!(conflict(2, Some("a"), "b", "c").merged, None);
         assert_eq!(conflict(2, None, "b", "c").theirs, []);
     }
 
     #[test]
-    fn json_on_one_line_is_compared_member_by_member() {
+    fn single_line_json_is_compared_by_field() {
         let found = conflict(2, None, r#"{"a":1,"b":2}"#, r#"{"a":1,"b":3}"#);
         let changed: Vec<_> = found.own.iter().filter(|line| !matches!(line, DiffLine::Same(_))).collect();
         assert_eq!(changed, [&DiffLine::Removed("  \"b\": 2".into()), &DiffLine::Added("  \"b\": 3".into())]);

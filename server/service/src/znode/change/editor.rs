@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn data_too_large_to_show_is_not_saved_as_empty() {
+    fn oversized_data_is_not_saved_as_empty() {
         for data in [vec![b'a'; 70_000], vec![0; 30_000]] {
             assert_eq!(save_unchanged(Some(&data)), None);
         }

@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_told_that_a_change_was_not_made_while_it_may_still_come() {
+    fn lost_write_stays_unknown_while_it_may_still_apply() {
         let so = |obstacle| AppError::ZnodeBlocked { path: ZnodePath::parse("/a").unwrap(), obstacle };
         assert_eq!(ended(Some(false), Cause::ConnectionLoss), so(ZnodeObstacle::Unknown));
         assert_eq!(ended(None, Cause::SessionExpired), so(ZnodeObstacle::Unknown));

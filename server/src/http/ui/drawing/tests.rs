@@ -42,7 +42,7 @@ async fn page(view: impl Fn() -> AnyView + Clone + Send + Sync + 'static) -> Res
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 8)]
-async fn what_a_page_waits_for_is_never_polled_on_two_threads_at_once() {
+async fn page_tasks_are_never_polled_in_parallel() {
     let (at_once, most) = (Arc::new(AtomicUsize::new(0)), Arc::new(AtomicUsize::new(0)));
     let (now, seen) = (at_once.clone(), most.clone());
     let view = move || (0..8).map(|_| part(now.clone(), seen.clone())).collect_view().into_any();
@@ -52,7 +52,7 @@ async fn what_a_page_waits_for_is_never_polled_on_two_threads_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_page_whose_reader_left_reads_nothing_more() {
+async fn dropping_response_cancels_page_tasks() {
     let kept = Arc::new(());
     let held = kept.clone();
     let view = move || {

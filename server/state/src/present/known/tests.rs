@@ -47,7 +47,7 @@ fn members(of: &[(MyId, &str)]) -> Vec<(MyId, String)> {
 const THREE: [(MyId, &str); 3] = [(1, "fjord-1-0.fjord"), (2, "fjord-2-0.fjord"), (3, "fjord-3-0.fjord")];
 
 #[test]
-fn stateful_sets_of_one_configuration_are_one_ensemble_whoever_tells_it() {
+fn stateful_sets_merge_whichever_reports_the_config() {
     for teller in ["fjord-1", "fjord-2", "fjord-3"] {
         let mut known = seen(&[("fjord-3", 1), ("fjord-1", 1), ("fjord-2", 1), ("other", 3)]);
         let changed = known.configure(&name(teller), config(&THREE, &[]));
@@ -64,7 +64,7 @@ fn stateful_sets_of_one_configuration_are_one_ensemble_whoever_tells_it() {
 }
 
 #[test]
-fn what_was_read_of_our_own_settings_outlives_the_next_reading_of_the_objects_and_no_other_ensemble() {
+fn snapshots_open_survives_update_but_not_recreation() {
     let mut known = seen(&[("ours", 3)]);
     Arc::make_mut(&mut known.get_mut(&name("ours")).unwrap().observed).startup.copies_open = true;
     let again = |known: &mut Ensembles, observed| {
@@ -76,7 +76,7 @@ fn what_was_read_of_our_own_settings_outlives_the_next_reading_of_the_objects_an
 }
 
 #[test]
-fn the_set_with_the_voters_gives_its_name_and_observers_keep_their_ids() {
+fn merge_uses_voter_set_name_and_keeps_observer_ids() {
     let mut known = seen(&[("indigo-readers", 2), ("indigo", 3)]);
     let voters = [(1, "indigo-0.nodes"), (2, "indigo-1.nodes"), (3, "indigo-2.nodes")];
     let observers = [(4, "indigo-readers-0.nodes.prod.svc"), (5, "indigo-readers-1.nodes.prod.svc")];
@@ -87,7 +87,7 @@ fn the_set_with_the_voters_gives_its_name_and_observers_keep_their_ids() {
 }
 
 #[test]
-fn ids_are_those_of_the_configuration_also_from_0_and_who_is_not_in_it_yet_goes_on_counting() {
+fn ids_follow_config_and_continue_for_unlisted_pods() {
     let mut known = seen(&[("juniper", 4)]);
     known.configure(&name("juniper"), config(&[(0, "juniper-0.juniper"), (1, "juniper-1.juniper"), (2, "juniper-2.juniper")], &[]));
     let ids: Vec<MyId> = known.get(&name("juniper")).unwrap().observed.members.iter().map(|member| member.myid).collect();
@@ -97,7 +97,7 @@ fn ids_are_those_of_the_configuration_also_from_0_and_who_is_not_in_it_yet_goes_
 }
 
 #[test]
-fn two_that_name_different_servers_stay_two() {
+fn sets_with_different_configs_stay_separate() {
     let mut known = seen(&[("a", 1), ("b", 1)]);
     known.configure(&name("b"), config(&[(1, "b-0.b")], &[]));
     // `a` lists a member whose own configuration doesn't list `a`.
@@ -109,7 +109,7 @@ fn two_that_name_different_servers_stay_two() {
 }
 
 #[test]
-fn a_part_that_goes_leaves_the_others_and_nothing_is_forgotten_that_is_there() {
+fn removing_a_part_keeps_the_others() {
     let mut known = seen(&[("fjord-1", 1), ("fjord-2", 1), ("fjord-3", 1)]);
     known.configure(&name("fjord-2"), config(&THREE, &[]));
     let all: HashSet<EnsembleName> = ["fjord-1", "fjord-2", "fjord-3"].map(name).into();
@@ -123,7 +123,7 @@ fn a_part_that_goes_leaves_the_others_and_nothing_is_forgotten_that_is_there() {
 }
 
 #[test]
-fn who_is_taken_out_of_the_configuration_is_on_its_own() {
+fn part_removed_from_config_is_split_off() {
     let mut known = seen(&[("fjord-1", 1), ("fjord-2", 1), ("fjord-3", 1)]);
     known.configure(&name("fjord-1"), config(&THREE, &[]));
     known.configure(&name("fjord-1"), config(&THREE[..2], &[]));
@@ -132,7 +132,7 @@ fn who_is_taken_out_of_the_configuration_is_on_its_own() {
 }
 
 #[test]
-fn what_members_said_before_this_panel_started_holds_until_they_speak_and_for_the_same_objects_alone() {
+fn stored_config_applies_to_same_uid_until_members_report() {
     let remembered = |uid: &str| Remembered { name: name("fjord-1"), uid: uid.into(), config: config(&THREE, &[]) };
     let sets = [("fjord-1", 1), ("fjord-2", 1), ("fjord-3", 1)];
     let mut known = seen(&sets);
@@ -154,7 +154,7 @@ fn what_members_said_before_this_panel_started_holds_until_they_speak_and_for_th
 }
 
 #[test]
-fn a_list_that_names_only_anothers_members_is_not_taken_over() {
+fn config_of_another_ensemble_is_rejected() {
     let mut known = seen(&[("a", 3), ("b", 3)]);
     let of_b = config(&[(1, "b-0.b"), (2, "b-1.b"), (3, "b-2.b")], &[]);
     known.configure(&name("a"), of_b.clone());

@@ -143,20 +143,20 @@ fn unmet(look: &Look) -> Vec<Condition> {
 }
 
 #[test]
-fn a_member_that_came_back_meets_all_six() {
+fn restarted_member_passes_all_checks() {
     assert_eq!(six(&look(), 3, "old", MARK, ALL).len(), 6);
     assert_eq!(unmet(&look()), []);
 }
 
 #[test]
-fn the_old_pod_and_a_pod_that_is_not_ready_do_not_count() {
+fn old_or_unready_pod_fails_pod_check() {
     assert_eq!(unmet(&changed(|s| s.members[2].facts.as_mut().unwrap().uid = "old".into())), [Condition::NewPodReady]);
     assert_eq!(unmet(&changed(|s| s.members[2].facts.as_mut().unwrap().ready = false)), [Condition::NewPodReady]);
     assert!(unmet(&changed(|s| s.members[2].facts = None)).contains(&Condition::NewPodReady));
 }
 
 #[test]
-fn ready_is_not_serving() {
+fn ready_pod_fails_checks_until_serving() {
     let electing = changed(|s| {
         s.members[2].state = MemberState::NotServing;
         s.quorum.serving = 2;
@@ -166,7 +166,7 @@ fn ready_is_not_serving() {
 }
 
 #[test]
-fn the_leader_must_count_every_voter_as_synced_and_say_so_after_the_change() {
+fn sync_check_needs_fresh_and_full_leader_count() {
     let counts = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().unwrap().value.synced_voters = Some(1);
     assert_eq!(unmet(&changed(counts)), [Condition::SyncedWithLeader]);
     let said_before = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().unwrap().at = NOW.plus_ms(-2_000);
@@ -174,7 +174,7 @@ fn the_leader_must_count_every_voter_as_synced_and_say_so_after_the_change() {
 }
 
 #[test]
-fn a_voter_that_was_out_in_the_plan_is_not_waited_for() {
+fn voter_down_at_planning_is_not_awaited() {
     let second_out = changed(|s| {
         s.members[1].state = MemberState::Down;
         s.members[0].mntr.as_mut().unwrap().value.synced_voters = Some(1);
@@ -187,7 +187,7 @@ fn a_voter_that_was_out_in_the_plan_is_not_waited_for() {
 }
 
 #[test]
-fn where_the_leader_may_not_be_asked_every_voters_own_answer_must_do() {
+fn sync_check_falls_back_to_srvr_without_mntr() {
     assert_eq!(unmet(&changed(|s| s.members[0].mntr = None)), []);
     let one_away = changed(|s| {
         s.members[0].mntr = None;
@@ -197,7 +197,7 @@ fn where_the_leader_may_not_be_asked_every_voters_own_answer_must_do() {
 }
 
 #[test]
-fn a_zxid_below_the_mark_or_of_another_epoch_has_not_been_reached() {
+fn zxid_check_rejects_lower_zxid_or_old_epoch() {
     assert_eq!(unmet(&changed(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe))), [Condition::ZxidReached]);
     assert_eq!(unmet(&changed(|s| srvr(s, 2).zxid = Zxid(0x1_0000_ffff))), [Condition::ZxidReached]);
     let behind = six(&changed(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)), 3, "old", MARK, ALL);
@@ -206,20 +206,20 @@ fn a_zxid_below_the_mark_or_of_another_epoch_has_not_been_reached() {
 }
 
 #[test]
-fn after_an_election_without_a_write_followers_keep_the_older_zxid() {
+fn zxid_check_accepts_old_epoch_before_first_write() {
     let elected = changed(|s| srvr(s, 0).zxid = Zxid(0x3_0000_0000));
     assert!(six(&elected, 3, "old", Some(Zxid(0x3_0000_0000)), ALL)[3].met);
 }
 
 #[test]
-fn another_number_of_voters_or_no_leader_is_not_as_before() {
+fn leader_check_needs_leader_and_same_voter_count() {
     assert_eq!(unmet(&changed(|s| s.leader = None))[0], Condition::ZxidReached);
     assert!(unmet(&changed(|s| s.leader = None)).contains(&Condition::OneLeader));
     assert!(!one_leader(&look(), 5).met);
 }
 
 #[test]
-fn a_wiped_volume_shows_in_the_number_of_znodes_and_a_few_writes_do_not() {
+fn znode_check_tolerates_writes_but_not_wiped_volume() {
     assert_eq!(unmet(&changed(|s| srvr(s, 2).znodes = 5)), [Condition::ZnodeCountEqual]);
     assert_eq!(unmet(&changed(|s| srvr(s, 2).znodes = 410)), []);
 }

@@ -18,7 +18,7 @@ fn alone(for_ms: i64, change: impl FnOnce(&mut Srvr)) -> Look {
 }
 
 #[test]
-fn what_is_held_is_the_last_write_and_not_an_election() {
+fn watermark_is_last_write_not_election() {
     assert_eq!(held(&look(), Some(3)), Some(BEFORE));
     let elected = changed(|status| srvr(status, 0).zxid = Zxid(0x3_0000_0000));
     assert_eq!(held(&elected, Some(3)), Some(BEFORE), "followers report the old zxid until the first write");
@@ -28,7 +28,7 @@ fn what_is_held_is_the_last_write_and_not_an_election() {
 }
 
 #[test]
-fn a_leader_that_went_back_has_lost_data() {
+fn lower_leader_zxid_is_data_loss() {
     assert_eq!(loss(&look(), BEFORE), None);
     let wiped = changed(|status| (srvr(status, 0).zxid, srvr(status, 0).znodes) = (Zxid(0x1_0000_0002), 5));
     let after = Held { zxid: Zxid(0x1_0000_0002), znodes: 5 };
@@ -40,7 +40,7 @@ fn a_leader_that_went_back_has_lost_data() {
 }
 
 #[test]
-fn a_lone_member_that_comes_back_with_fewer_znodes_has_lost_data_whatever_was_written_since() {
+fn single_voter_with_fewer_znodes_is_data_loss() {
     let emptied = |srvr: &mut Srvr| (srvr.zxid, srvr.znodes) = (Zxid(0x2_0000_0200), 9);
     assert!(loss(&alone(1_000, emptied), BEFORE).is_some());
     assert_eq!(loss(&alone(10_000, emptied), BEFORE), None, "later its clients may have deleted them");
@@ -48,7 +48,7 @@ fn a_lone_member_that_comes_back_with_fewer_znodes_has_lost_data_whatever_was_wr
 }
 
 #[test]
-fn a_member_that_came_back_reaches_what_was_noted() {
+fn restarted_member_must_reach_watermark() {
     let of = |look: &Look| kept(look, look.member(3).unwrap(), BEFORE);
     assert!(of(&look()).met);
     let behind = of(&changed(|status| srvr(status, 2).zxid = Zxid(0x2_0000_00ff)));

@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_held_when_a_member_was_stopped_is_known_by_its_claim() {
+    fn znode_count_at_stop_is_found_by_claim() {
         let record = |myid: MyId, held| StepRecord {
             step: Step::StopMember { myid, pod: format!("zk-{}", myid - 1) },
             state: StepState::Done,

@@ -11,7 +11,7 @@ const TWO: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:pa
     server.2=zk-orders-1.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
 
 #[test]
-fn a_joiners_line_follows_the_pattern_of_the_others() {
+fn server_line_follows_existing_pattern() {
     let config = config::parse(TWO).unwrap();
     let expected = "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
     assert_eq!(line(&config, "zk-orders", 4).as_deref(), Some(expected));
@@ -19,7 +19,7 @@ fn a_joiners_line_follows_the_pattern_of_the_others() {
 }
 
 #[test]
-fn a_wish_is_met_when_every_one_of_its_servers_is_as_wished() {
+fn vote_change_is_met_only_by_all_its_members() {
     let config = config::parse(TWO).unwrap();
     let met = |myids: &[MyId], to_vote| Wish { myids: myids.to_vec(), to_vote }.is_met_by(&config);
     assert!(met(&[1, 2], true) && met(&[3], false));
@@ -45,7 +45,7 @@ fn stored(text: &str) -> Step {
 }
 
 #[test]
-fn votes_that_an_earlier_release_planned_one_by_one_change_in_one_commit() {
+fn adjacent_vote_steps_share_one_commit() {
     let grown = records(&[
         Step::StartMember { myid: 3, pod: "zk-2".into() },
         stored(r#"{"step": "give_vote", "myid": 2}"#),

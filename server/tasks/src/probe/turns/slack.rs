@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_grows_with_the_fleet_up_to_the_calm_interval_and_shortens_no_interval() {
+    fn slack_grows_with_fleet_up_to_calm_interval() {
         let seconds = |config: &ProbeConfig, members| {
             let slack = Slack::of(config, members);
             (slack.srvr.as_secs_f64(), slack.mntr.as_secs_f64())

@@ -83,7 +83,7 @@ fn report(visit: Visit, mode: Option<Mode>) -> Report {
 }
 
 #[test]
-fn a_new_member_is_asked_at_once_and_never_twice_at_a_time() {
+fn new_member_is_polled_at_once_without_overlap() {
     let (mut turns, now) = (turns(), Instant::now());
     let orders = [pods("orders", &["a", "b"])];
     assert_eq!(follow(&mut turns, &orders, now).len(), 2);
@@ -91,7 +91,7 @@ fn a_new_member_is_asked_at_once_and_never_twice_at_a_time() {
 }
 
 #[test]
-fn the_longer_question_follows_the_first_answer_and_every_change_of_role() {
+fn mntr_follows_first_response_and_role_change() {
     let (mut turns, now) = (turns(), Instant::now());
     let orders = [pods("orders", &["a"])];
     let first = follow(&mut turns, &orders, now).remove(0);
@@ -107,7 +107,7 @@ fn the_longer_question_follows_the_first_answer_and_every_change_of_role() {
 }
 
 #[test]
-fn a_pod_that_changed_is_asked_at_once_even_after_a_visit_that_is_under_way() {
+fn changed_pod_is_polled_right_after_running_poll() {
     let (mut turns, now) = (turns(), Instant::now());
     let visit = follow(&mut turns, &[pods("orders", &["a"])], now).remove(0);
     let changed = [pods("orders", &["b"])];
@@ -117,7 +117,7 @@ fn a_pod_that_changed_is_asked_at_once_even_after_a_visit_that_is_under_way() {
 }
 
 #[test]
-fn a_member_that_ceases_to_answer_is_asked_again_soon_and_then_as_usual() {
+fn unresponsive_member_gets_one_early_retry() {
     let (mut turns, mut now, orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
     for mode in [Some(Mode::Follower), None] {
         now += PACE * 2;
@@ -130,7 +130,7 @@ fn a_member_that_ceases_to_answer_is_asked_again_soon_and_then_as_usual() {
 }
 
 #[test]
-fn a_wish_brings_the_turn_forward() {
+fn poll_request_makes_member_due() {
     let (mut turns, now) = (turns(), Instant::now());
     let orders = pods("orders", &["a"]);
     let visit = follow(&mut turns, std::slice::from_ref(&orders), now).remove(0);
@@ -141,7 +141,7 @@ fn a_wish_brings_the_turn_forward() {
 }
 
 #[test]
-fn an_ensemble_that_is_gone_has_no_turns_and_its_late_report_is_dropped() {
+fn late_report_of_removed_ensemble_is_dropped() {
     let (mut turns, now) = (turns(), Instant::now());
     let visit = follow(&mut turns, &[pods("orders", &["a"])], now).remove(0);
     assert!(follow(&mut turns, &[], now).is_empty());
@@ -150,7 +150,7 @@ fn an_ensemble_that_is_gone_has_no_turns_and_its_late_report_is_dropped() {
 }
 
 #[test]
-fn one_of_two_ensembles_that_is_gone_is_forgotten_alone() {
+fn removing_one_ensemble_keeps_the_other() {
     let (mut turns, now) = (turns(), Instant::now());
     let (orders, search) = (pods("orders", &["a"]), pods("search", &["b"]));
     assert_eq!(follow(&mut turns, &[orders, search.clone()], now).len(), 2);
@@ -159,7 +159,7 @@ fn one_of_two_ensembles_that_is_gone_is_forgotten_alone() {
 }
 
 #[test]
-fn however_a_member_is_hurried_its_budget_is_kept_and_it_is_never_left_alone() {
+fn poll_requests_respect_budget_without_starving() {
     let (mut turns, began, orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
     let mut visits = Vec::new();
     for now in (0..6_000).map(|tick| began + Duration::from_millis(10 * tick)) {
@@ -174,7 +174,7 @@ fn however_a_member_is_hurried_its_budget_is_kept_and_it_is_never_left_alone() {
 }
 
 #[test]
-fn settings_are_asked_for_once_after_each_start_of_the_server() {
+fn conf_is_requested_once_per_server_start() {
     let (mut turns, mut now, mut orders) = (turns(), Instant::now(), [pods("orders", &["a"])]);
     for _ in 0..2 {
         let mut asked = 0;
@@ -204,14 +204,14 @@ fn calm_in_a_large_fleet() -> (Turns, [Arc<ObservedEnsemble>; 2], Instant) {
 }
 
 #[test]
-fn in_a_large_fleet_calm_members_wait_longer_but_not_for_a_whole_point_of_the_timeline() {
+fn slack_stays_within_one_timeline_point() {
     let (mut turns, fleet, now) = calm_in_a_large_fleet();
     assert!(follow(&mut turns, &fleet, now + Duration::from_secs(7)).is_empty());
     assert_eq!(follow(&mut turns, &fleet, now + Duration::from_secs(9)).len(), 2);
 }
 
 #[test]
-fn a_look_a_changed_pod_or_news_of_another_member_ends_the_longer_wait() {
+fn page_view_or_member_change_clears_slack() {
     let (mut turns, fleet, now) = calm_in_a_large_fleet();
     let later = now + PACE * 3;
     turns.attend(&fleet[0].name, later);

@@ -82,12 +82,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn small_families_are_read_whole_and_large_ones_share_the_rest() {
+    fn wide_parents_share_remaining_budget() {
         assert_eq!([quota(vec![3, 5], 100), quota(vec![900, 10, 300], 100), quota(vec![2; 200], 100)], [100, 45, 1]);
     }
 
     #[test]
-    fn a_sample_stands_for_all_whatever_the_order_or_pattern_of_names() {
+    fn sample_is_unbiased_by_name_order_or_pattern() {
         let mut names: Vec<String> = (0..20_000).map(|n| format!("item-{n:05}")).collect();
         let sample_of = |names: &[String]| {
             let mut sampler = Sampler::new(&Sampled::root(&ZnodePath::root()), 2_000);

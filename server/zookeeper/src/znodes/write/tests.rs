@@ -9,7 +9,7 @@ fn sizes(writes: &[Write]) -> Vec<usize> {
 }
 
 #[test]
-fn what_fits_into_one_transaction_is_one() {
+fn batches_are_filled_to_the_write_limit() {
     let delete = |n| Write::Delete { path: path(n), version: 0, czxid: None };
     assert_eq!(sizes(&[]), [0usize; 0]);
     assert_eq!(sizes(&(0..1_000).map(delete).collect::<Vec<_>>()), [1_000]);
@@ -17,7 +17,7 @@ fn what_fits_into_one_transaction_is_one() {
 }
 
 #[test]
-fn large_data_and_acls_are_sent_apart() {
+fn large_data_and_acls_split_batches() {
     let set = |n| Write::Set { path: path(n), data: Some(vec![0; 400_000]), version: 0, czxid: None };
     let acl = |n| Write::Acl { path: path(n), acl: [].into(), version: 0, czxid: None };
     assert_eq!(sizes(&[set(1), set(2), set(3), set(4), set(5)]), [2, 2, 1]);
@@ -25,7 +25,7 @@ fn large_data_and_acls_are_sent_apart() {
 }
 
 #[test]
-fn a_write_is_kept_as_text_and_read_again() {
+fn write_round_trips_through_json() {
     let write = Write::Create {
         path: path(1),
         data: Some(vec![0, 255]),

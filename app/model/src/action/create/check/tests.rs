@@ -74,21 +74,21 @@ fn only_fault(mut form: CreateForm, change: impl FnOnce(&mut CreateForm)) -> (Fi
 }
 
 #[test]
-fn the_defaults_with_a_name_and_a_version_are_enough() {
+fn defaults_need_only_name_and_version() {
     let (name, spec) = checked(&form()).unwrap();
     assert_eq!(name, EnsembleName::new("alpha", "prod", "orders"));
     assert_eq!((spec.members, spec.image.as_str(), spec.heap_mb, spec.storage_class), (3, "zookeeper:3.9.4", 256, None));
 }
 
 #[test]
-fn blanks_around_a_value_are_not_part_of_it() {
+fn values_are_trimmed() {
     let form = CreateForm { name: " orders ".into(), memory: " 1Gi ".into(), members: " 5 ".into(), ..form() };
     let (name, spec) = checked(&form).unwrap();
     assert_eq!((name.name.as_str(), spec.memory.as_str(), spec.members), ("orders", "1Gi", 5));
 }
 
 #[test]
-fn every_field_is_checked_and_each_fault_names_its_field() {
+fn each_error_names_its_field() {
     let not_offered = |value: &str| FieldFault::NotOffered { value: value.into() };
     let least = |least: &str| FieldFault::TooSmall { least: least.into() };
     let no_quantity = |value: &str| FieldFault::NotAQuantity { value: value.into() };
@@ -116,7 +116,7 @@ fn every_field_is_checked_and_each_fault_names_its_field() {
 }
 
 #[test]
-fn a_panel_of_one_namespace_makes_none_elsewhere() {
+fn unwatched_namespace_is_rejected() {
     let within = |only: &str| {
         let mut offer = offer();
         offer.clusters[0].only_namespace = Some(only.into());
@@ -128,19 +128,19 @@ fn a_panel_of_one_namespace_makes_none_elsewhere() {
 }
 
 #[test]
-fn the_heap_leaves_a_quarter_of_the_limit_to_the_rest() {
+fn heap_is_limited_to_three_quarters_of_memory() {
     assert_eq!(fault(|f| f.heap_mb = "385".into()), (Field::HeapMb, FieldFault::HeapTooLarge { most_mb: 384 }));
     assert!(checked(&CreateForm { heap_mb: "384".into(), ..form() }).is_ok());
 }
 
 #[test]
-fn a_cluster_without_a_default_class_needs_one_named() {
+fn storage_class_is_required_without_default() {
     assert_eq!(fault(|f| f.cluster = "bare".into()), (Field::StorageClass, FieldFault::Missing));
     assert!(checked(&CreateForm { cluster: "bare".into(), storage_class: "fast".into(), ..form() }).is_ok());
 }
 
 #[test]
-fn a_class_that_may_not_be_seen_is_taken_as_it_was_typed() {
+fn storage_class_is_trusted_if_not_listable() {
     let class = |typed: &str, sees_classes: bool| {
         let mut offer = offer();
         (offer.clusters[0].storage_classes, offer.clusters[0].sees_classes) = (vec![], sees_classes);
@@ -152,7 +152,7 @@ fn a_class_that_may_not_be_seen_is_taken_as_it_was_typed() {
 }
 
 #[test]
-fn all_faults_come_at_once_in_the_order_of_the_form() {
+fn all_errors_are_reported_in_form_order() {
     let empty = String::new;
     let form = CreateForm { name: empty(), members: "2".into(), cpu: "x".into(), memory: "y".into(), heap_mb: "z".into(), ..form() };
     let fields: Vec<Field> = checked(&form).unwrap_err().into_iter().map(|fault| fault.field).collect();
@@ -160,7 +160,7 @@ fn all_faults_come_at_once_in_the_order_of_the_form() {
 }
 
 #[test]
-fn a_driver_needs_its_operator_on_the_cluster_and_a_version_of_its_own() {
+fn driver_requires_its_operator_and_version() {
     let pravega = |form: &mut CreateForm| form.driver = "pravega".into();
     assert_eq!(fault(pravega), (Field::Version, FieldFault::NotOffered { value: "3.9.4".into() }));
     let mut form = form();
@@ -174,7 +174,7 @@ fn a_driver_needs_its_operator_on_the_cluster_and_a_version_of_its_own() {
 }
 
 #[test]
-fn opensaola_needs_its_package_and_its_operator_and_names_that_its_templates_cannot_misread() {
+fn opensaola_requires_package_operator_and_safe_name() {
     let form = CreateForm { driver: "open_saola".into(), version: "3.7.2".into(), ..form() };
     let spec = checked(&form).unwrap().1;
     assert_eq!((spec.package, spec.storage_class.as_deref()), (Some(package()), Some("standard")), "the default class is named");
@@ -199,7 +199,7 @@ fn opensaola_needs_its_package_and_its_operator_and_names_that_its_templates_can
 }
 
 #[test]
-fn stackables_operator_has_names_and_a_heap_of_its_own() {
+fn stackable_restricts_names_and_derives_heap() {
     let stackable = |name: &str| CreateForm { driver: "stackable".into(), name: name.into(), ..form() };
     let fault = |name: &str| checked(&stackable(name)).unwrap_err().remove(0).fault;
     let (_, spec) = checked(&CreateForm { heap_mb: "9999".into(), ..stackable("orders") }).unwrap();

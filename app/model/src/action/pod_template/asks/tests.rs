@@ -18,7 +18,7 @@ fn asks(fields: &[(PodKey, &str)]) -> PodAsks {
 }
 
 #[test]
-fn each_node_tells_the_first_thing_that_speaks_against_it_in_counts() {
+fn nodes_are_counted_by_first_unschedulable_reason() {
     let tainted = node(&[("disk", "ssd")], &[("dedicated", "db", TolerationEffect::NoSchedule)]);
     let nodes = [node(&[], &[]), tainted, node(&[("disk", "hdd")], &[])];
     let fit = NodeFit::of(&nodes, &asks(&[(PodKey::NodeSelector, "disk=ssd")]));
@@ -31,7 +31,7 @@ fn each_node_tells_the_first_thing_that_speaks_against_it_in_counts() {
 }
 
 #[test]
-fn a_taint_is_tolerated_by_the_rules_of_the_scheduler() {
+fn tolerations_follow_scheduler_rules() {
     use TolerationEffect::{NoExecute, NoSchedule, PreferNoSchedule};
     for (key, value, effect, toleration, fits) in [
         ("a", "b", NoSchedule, "", 0),
@@ -50,14 +50,14 @@ fn a_taint_is_tolerated_by_the_rules_of_the_scheduler() {
 }
 
 #[test]
-fn nodes_that_kubernetes_keeps_pods_from_are_told_as_people_call_them() {
+fn builtin_taints_map_to_cordoned_and_not_ready() {
     let of = |key: &str| NodeFit::of(&[node(&[], &[(key, "", TolerationEffect::NoSchedule)])], &PodAsks::default()).misfits;
     assert_eq!(of("node.kubernetes.io/unschedulable"), [(Misfit::Cordoned, 1)]);
     assert_eq!(of("node.kubernetes.io/unreachable"), [(Misfit::NotReady, 1)]);
 }
 
 #[test]
-fn a_local_volume_leaves_one_node_and_no_hope_for_another() {
+fn local_volume_pins_pod_despite_autoscaling() {
     let named = |name: &str, taints: &[(&str, &str, TolerationEffect)]| Node {
         name: name.into(),
         ..node(&[("eks.amazonaws.com/nodegroup", "a")], taints)
@@ -72,13 +72,13 @@ fn a_local_volume_leaves_one_node_and_no_hope_for_another() {
 }
 
 #[test]
-fn nodes_of_a_pool_may_get_others_beside_them() {
+fn node_pool_label_indicates_autoscaling() {
     let of = |label: &str| NodeFit::of(&[node(&[], &[]), node(&[(label, "default")], &[])], &PodAsks::default()).may_grow;
     assert!(of("karpenter.sh/nodepool") && of("eks.amazonaws.com/nodegroup") && !of("disk"));
 }
 
 #[test]
-fn amounts_are_compared_with_what_a_node_has_in_all_and_what_is_not_known_is_no_reason() {
+fn requests_are_compared_with_known_node_capacity() {
     let of = |fields: &[(PodKey, &str)]| NodeFit::of(&[node(&[], &[])], &asks(fields)).misfits;
     assert_eq!(of(&[(PodKey::Cpu, "2000m"), (PodKey::Memory, "4096Mi")]), []);
     assert_eq!(of(&[(PodKey::Cpu, "2001m")]), [(Misfit::Cpu { asked: "2001m".into() }, 1)]);
@@ -87,7 +87,7 @@ fn amounts_are_compared_with_what_a_node_has_in_all_and_what_is_not_known_is_no_
 }
 
 #[test]
-fn zones_count_only_where_every_node_that_fits_says_its_own() {
+fn zone_count_requires_zone_on_every_fitting_node() {
     let zone = |name: &str| node(&[("topology.kubernetes.io/zone", name)], &[]);
     let mut nodes = vec![zone("a"), zone("a"), zone("b")];
     let fit = NodeFit::of(&nodes, &PodAsks::default());

@@ -23,7 +23,7 @@ fn faults(change: impl Fn(&mut OperatorForm)) -> Vec<(Field, FieldFault)> {
 }
 
 #[test]
-fn a_form_becomes_a_wish_without_the_blanks_around_what_was_typed() {
+fn valid_form_becomes_trimmed_spec() {
     let spec = checked(&OperatorForm { name: " zk-operator ".into(), ..form() }).unwrap();
     assert_eq!((spec.name.as_str(), spec.topology.baseline(), spec.topology.replicas()), ("zk-operator", "zookeeper-operator-standard", 1));
     assert_eq!((spec.project.as_str(), spec.watch.as_deref()), ("middleware", Some("orders")));
@@ -32,14 +32,14 @@ fn a_form_becomes_a_wish_without_the_blanks_around_what_was_typed() {
 }
 
 #[test]
-fn everything_that_is_wrong_is_told_at_once_in_the_order_of_the_form() {
+fn all_errors_are_reported_in_field_order() {
     let empty = OperatorForm { topology: String::new(), project: String::new(), ..OperatorForm::default() };
     let fields: Vec<_> = checked(&empty).unwrap_err().into_iter().map(|found| found.field).collect();
     assert_eq!(fields, [Field::Namespace, Field::Name, Field::Topology, Field::Repository, Field::Project]);
 }
 
 #[test]
-fn what_a_template_could_misread_is_not_sent() {
+fn invalid_image_parts_are_rejected() {
     for bad in ["a b", "reg/x", "reg\nname: x", "{{ .Globe.Name }}", "reg:0443", "reg:99999", "reg:", ":443", "Reg", "-reg", "a..b"] {
         let found = faults(|form| form.repository = bad.into());
         assert_eq!(found, [(Field::Repository, FieldFault::NotAnImagePart { value: bad.into() })], "{bad}");
@@ -57,7 +57,7 @@ fn what_a_template_could_misread_is_not_sent() {
 }
 
 #[test]
-fn a_name_leaves_room_for_what_the_package_puts_behind_it() {
+fn name_must_be_short_valid_label() {
     let label = |name: &str| faults(|form| form.name = name.into());
     assert_eq!(label(&"z".repeat(40)), []);
     assert_eq!(label(&"z".repeat(41)), [(Field::Name, FieldFault::Label(LabelFault::TooLong { limit: 40 }))]);
@@ -67,7 +67,7 @@ fn a_name_leaves_room_for_what_the_package_puts_behind_it() {
 }
 
 #[test]
-fn only_namespaces_that_are_there_are_taken() {
+fn unknown_namespaces_are_rejected() {
     let not_there = |value: &str| FieldFault::NotOffered { value: value.into() };
     assert_eq!(faults(|form| form.namespace = "elsewhere".into()), [(Field::Namespace, not_there("elsewhere"))]);
     assert_eq!(faults(|form| form.watch = "elsewhere".into()), [(Field::Watch, not_there("elsewhere"))]);

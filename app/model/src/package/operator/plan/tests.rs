@@ -54,7 +54,7 @@ fn against(facts: &OperatorFacts, row: &OperatorRow, deed: OperatorDeed) -> Opti
 }
 
 #[test]
-fn a_new_one_is_made_of_the_enabled_package_and_of_no_other() {
+fn create_uses_enabled_package() {
     let plan = OperatorPlan::create(&facts(), &spec());
     assert_eq!((plan.obstacle, plan.to.as_str(), plan.seen.as_str()), (None, "zookeeper-1", "zookeeper-1"));
     assert_eq!(plan.writes, [OperatorWrite::Make { object: "orders/zk-operator".into() }]);
@@ -64,14 +64,14 @@ fn a_new_one_is_made_of_the_enabled_package_and_of_no_other() {
 }
 
 #[test]
-fn a_name_is_taken_in_the_whole_cluster_because_its_rights_are() {
+fn name_must_be_unique_across_namespaces() {
     let taken = OperatorFacts { operators: vec![row("zk-operator", &[])], ..facts() };
     assert_eq!(against_new(&taken), Some(OperatorObstacle::SameName { other: "middleware-operator/zk-operator".into() }));
     assert_eq!(against_new(&OperatorFacts { operators: vec![row("zk-other", &[])], ..facts() }), None);
 }
 
 #[test]
-fn a_definition_that_others_live_on_is_not_written_over() {
+fn foreign_crd_is_not_overwritten() {
     let with = |definition: Option<Definition>, strangers: Vec<(String, String)>| OperatorFacts { definition, strangers, ..facts() };
     let refused = |writers: &[&str], lives: &[&str]| {
         let text = |all: &[&str]| all.iter().map(|one| (*one).to_owned()).collect();
@@ -100,7 +100,7 @@ fn a_definition_that_others_live_on_is_not_written_over() {
 }
 
 #[test]
-fn an_upgrade_says_what_it_takes_away_and_writes_back() {
+fn upgrade_restores_overrides() {
     let own = vec![OwnField { path: "spec.replicas".into(), value: "2".into() }];
     let plan = OperatorPlan::change(&newer(), &row("zk-operator", &[]), OperatorDeed::Upgrade, own.clone(), "7".into());
     let object = || "middleware-operator/zk-operator".to_owned();
@@ -118,7 +118,7 @@ fn an_upgrade_says_what_it_takes_away_and_writes_back() {
 }
 
 #[test]
-fn an_upgrade_is_refused_where_it_is_of_no_use_or_something_hangs() {
+fn redundant_or_pending_upgrade_is_blocked() {
     let upgrade = |facts: &OperatorFacts, row: &OperatorRow| against(facts, row, OperatorDeed::Upgrade);
     let plain = row("zk-operator", &[]);
     assert_eq!(upgrade(&facts(), &plain), Some(OperatorObstacle::SamePackage));
@@ -140,7 +140,7 @@ fn an_upgrade_is_refused_where_it_is_of_no_use_or_something_hangs() {
 }
 
 #[test]
-fn none_is_removed_that_ensembles_live_by_unless_another_acts_for_them() {
+fn removal_is_blocked_by_dependent_ensembles() {
     let live = || OperatorFacts { middlewares: vec![("orders".into(), "zk".into())], strangers: stranger(), ..facts() };
     let remove = |operators: Vec<OperatorRow>| {
         let row = operators[0].clone();
@@ -159,7 +159,7 @@ fn none_is_removed_that_ensembles_live_by_unless_another_acts_for_them() {
 }
 
 #[test]
-fn a_list_of_namespaces_is_read_as_operators_read_it() {
+fn watch_list_follows_operator_semantics() {
     use crate::package::operator::watched;
     assert_eq!(watched("orders, shop"), ["orders", "shop"]);
     assert!(watched("").is_empty() && watched("orders,").is_empty(), "an empty entry means all namespaces");
@@ -174,7 +174,7 @@ fn a_list_of_namespaces_is_read_as_operators_read_it() {
 }
 
 #[test]
-fn a_second_one_for_the_same_namespace_is_named_with_where_both_would_act() {
+fn create_lists_overlapping_operators() {
     let beside = |watch: Option<&str>, there: Vec<OperatorRow>| {
         let spec = OperatorSpec { watch: watch.map(str::to_owned), ..spec() };
         let plan = OperatorPlan::create(&OperatorFacts { operators: there, ..facts() }, &spec);
@@ -190,7 +190,7 @@ fn a_second_one_for_the_same_namespace_is_named_with_where_both_would_act() {
 }
 
 #[test]
-fn operator_in_the_same_namespace_is_named_whatever_it_watches() {
+fn operators_in_same_namespace_always_overlap() {
     let spec = OperatorSpec { namespace: "middleware-operator".into(), watch: Some("lab".into()), ..spec() };
     let plan = OperatorPlan::create(&OperatorFacts { operators: vec![row("a", &["shop"])], ..facts() }, &spec);
     assert!(matches!(plan.beside[..], [ActsToo { shares_lock: true, .. }]), "{:?}", plan.beside);

@@ -14,7 +14,7 @@ fn short() -> Vec<SettingChange> {
 }
 
 #[test]
-fn what_the_others_serve_by_is_put_back_and_only_the_one_that_tried_is_replaced() {
+fn repair_restores_template_and_replaces_failed_pod() {
     let plan = ensemble(3).by_template("a").tried(1, "b").repair();
     assert_eq!(words(&plan), ["template a", "replace 1 pods", "await 3"]);
     assert_eq!(plan.verdict, PlanVerdict::Warned, "the down voter causes a warning");
@@ -22,7 +22,7 @@ fn what_the_others_serve_by_is_put_back_and_only_the_one_that_tried_is_replaced(
 }
 
 #[test]
-fn settings_go_back_to_their_values_of_before() {
+fn repair_restores_previous_settings() {
     let back = SettingChange { key: SettingKey::InitLimit, before: Some("1".into()), after: Some("30".into()) };
     let tried = ensemble(3).tried_settings(1, short());
     assert_eq!(
@@ -32,7 +32,7 @@ fn settings_go_back_to_their_values_of_before() {
 }
 
 #[test]
-fn one_member_alone_goes_back_to_what_was_noted() {
+fn single_member_returns_to_recorded_revision() {
     let alone = ensemble(1).by_template("a").tried(1, "b");
     assert_eq!(words(&alone.repair()), ["template a", "replace 1 pods", "await 1"]);
     assert_eq!(alone.repair().obstacle(), None);
@@ -41,14 +41,14 @@ fn one_member_alone_goes_back_to_what_was_noted() {
 }
 
 #[test]
-fn several_that_tried_go_at_once_as_none_of_them_serves() {
+fn failed_pods_are_replaced_together() {
     let mut lost = ensemble(3).by_template("a").tried(1, "b").tried(2, "b");
     lost.status.leader = None;
     assert_eq!((lost.repair().obstacle(), words(&lost.repair())[1].as_str()), (None, "replace 2 pods"));
 }
 
 #[test]
-fn nothing_is_put_back_where_nothing_was_tried() {
+fn repair_requires_failed_change() {
     let nothing = |example: Example| example.repair().obstacle().cloned() == Some(GuardFact::NothingToRepair);
     assert!(nothing(ensemble(3).by_template("a")));
     assert!(nothing(ensemble(3).by_template("a").down(2)), "a pod that is down for another reason");
@@ -59,18 +59,18 @@ fn nothing_is_put_back_where_nothing_was_tried() {
 }
 
 #[test]
-fn a_pod_of_a_template_that_is_gone_already_is_only_replaced() {
+fn reverted_template_only_needs_pod_replacement() {
     let by_hand = ensemble(3).by_template("a").tried(1, "b").by_template_of_others("a");
     assert_eq!(words(&by_hand.repair()), ["replace 1 pods", "await 3"]);
 }
 
 #[test]
-fn once_it_has_begun_nothing_has_to_say_why() {
+fn running_repair_needs_no_symptom() {
     assert_eq!(obstacle(&ensemble(3).by_template("a").down(2).situation()), None);
 }
 
 #[test]
-fn a_volume_that_goes_with_its_pod_goes_only_while_the_others_hold_a_quorum() {
+fn deleting_volume_requires_quorum_of_others() {
     let leaving = Place::Claim { claim: "data-orders-0".into(), deleting: true };
     let blocks = |example: Example| matches!(example.keeping(1, &leaving).repair().obstacle(), Some(GuardFact::Copies(_)));
     assert!(!blocks(ensemble(3).by_template("a").tried(1, "b")));

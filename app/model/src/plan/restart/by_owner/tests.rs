@@ -25,7 +25,7 @@ fn warned(plan: &Plan) -> Vec<&GuardFact> {
 }
 
 #[test]
-fn pravegas_operator_is_told_once_and_its_limits_are_warned_of() {
+fn pravega_is_triggered_once_with_warnings() {
     let plan = pravega().restart_by(RestartBy::Owner);
     assert_eq!(words(&plan), ["check", "trigger ZookeeperCluster orders", "await 3 of ZookeeperCluster orders", "watch"]);
     let limits = [&GuardFact::LeaderNotLast { elections: 3 }, &GuardFact::NotHeldBack, &GuardFact::WritesPause { seconds: 12 }];
@@ -39,7 +39,7 @@ fn pravegas_operator_is_told_once_and_its_limits_are_warned_of() {
 }
 
 #[test]
-fn opensaola_is_asked_by_an_action_that_may_be_ignored_or_told_by_an_annotation_of_the_pods() {
+fn opensaola_restarts_by_action_or_annotation() {
     let by_action = opensaola().restart_by(RestartBy::Owner);
     assert_eq!(words(&by_action), ["check", "trigger Middleware orders", "await 3 of Middleware orders", "watch"]);
     assert_eq!(warned(&by_action)[0], &GuardFact::TriggerUnheard { object: "ZookeeperCluster orders".into() });
@@ -52,7 +52,7 @@ fn opensaola_is_asked_by_an_action_that_may_be_ignored_or_told_by_an_annotation_
 }
 
 #[test]
-fn each_role_group_of_stackables_is_rolled_after_the_one_before() {
+fn stackable_role_groups_roll_sequentially() {
     let mut groups = ensemble(3).run_by_stackable();
     groups.status.chain.push(Layer::named("StatefulSet", "apps/v1", "reserve"));
     groups.status.members[2].pod = "reserve-0".into();
@@ -67,7 +67,7 @@ fn each_role_group_of_stackables_is_rolled_after_the_one_before() {
 }
 
 #[test]
-fn where_kubernetes_would_replace_nothing_or_too_much_it_is_not_told() {
+fn unsafe_rollout_settings_block_trigger() {
     let several = RolloutHold::Several { at_once: "50%".into() };
     for hold in [RolloutHold::OnDelete, RolloutHold::Partition { from: 2 }, several, RolloutHold::NotAwaited] {
         for example in [ensemble(3), ensemble(3).other_layout(), pravega(), opensaola(), ensemble(3).run_by_stackable()] {
@@ -81,7 +81,7 @@ fn where_kubernetes_would_replace_nothing_or_too_much_it_is_not_told() {
 }
 
 #[test]
-fn each_obstacle_is_named() {
+fn each_blocker_is_reported() {
     let troubled = |trouble: OwnerTrouble| pravega().troubled(trouble);
     let ignored = OwnerTrouble::RestartIgnored { object: "ZookeeperCluster orders".into() };
     let unseen = OwnerTrouble::NotObserved { object: "Middleware orders".into() };
@@ -112,7 +112,7 @@ fn each_obstacle_is_named() {
 }
 
 #[test]
-fn only_the_ways_that_there_are_are_offered_and_one_that_would_do_nothing_says_why() {
+fn only_supported_methods_are_offered() {
     let ways = |example: &Example| {
         let ways = RestartWay::all(&example.situation());
         ways.into_iter().map(|way| (way.by, way.trigger.map(|trigger| trigger.object()), way.why_not)).collect::<Vec<_>>()
@@ -127,7 +127,7 @@ fn only_the_ways_that_there_are_are_offered_and_one_that_would_do_nothing_says_w
 }
 
 #[test]
-fn a_roll_of_its_stateful_set_is_no_way_to_restart_what_an_operator_runs() {
+fn operator_ensembles_never_use_template_trigger() {
     for example in [pravega(), opensaola()] {
         let ways = RestartWay::all(&example.situation());
         let told = |way: &RestartWay| way.trigger.as_ref().is_some_and(|trigger| matches!(trigger, RestartTrigger::Template { .. }));
@@ -136,7 +136,7 @@ fn a_roll_of_its_stateful_set_is_no_way_to_restart_what_an_operator_runs() {
 }
 
 #[test]
-fn what_was_recorded_before_there_was_a_choice_is_the_panels_own() {
+fn stored_intent_defaults_to_direct_restart() {
     let old: crate::plan::Intent = serde_json::from_str(r#"{"action": "restart"}"#).unwrap();
     assert_eq!(old, crate::plan::Intent::RESTART);
     let word = serde_json::to_string(&crate::plan::Intent::Restart { by: RestartBy::Owner }).unwrap();

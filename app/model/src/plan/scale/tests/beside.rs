@@ -8,7 +8,7 @@ use crate::plan::{
 };
 
 #[test]
-fn a_lost_voter_can_be_scaled_away_while_the_others_keep_the_quorum() {
+fn down_voter_can_be_scaled_away() {
     for lost in [4, 5] {
         let plan = ensemble(5).down(lost).scale(3);
         assert_eq!(plan.verdict, PlanVerdict::Warned, "{:?}", plan.guards);
@@ -25,7 +25,7 @@ fn a_lost_voter_can_be_scaled_away_while_the_others_keep_the_quorum() {
 }
 
 #[test]
-fn what_somebody_scaled_beside_the_panel_is_put_right_in_both_directions() {
+fn external_scale_down_is_reverted_or_completed() {
     let beside = ensemble(5).scaled_beside(3);
     let back = beside.scale(5);
     assert_eq!(back.verdict, PlanVerdict::Warned, "{:?}", back.guards);
@@ -38,7 +38,7 @@ fn what_somebody_scaled_beside_the_panel_is_put_right_in_both_directions() {
 }
 
 #[test]
-fn without_a_quorum_the_voters_that_somebody_stopped_can_be_brought_back_and_nothing_else_is_done() {
+fn lost_quorum_only_allows_restoring_voters() {
     let beside = ensemble(3).scaled_beside(1);
     let back = beside.scale(3);
     assert_eq!(back.obstacle(), None, "{:?}", back.guards);

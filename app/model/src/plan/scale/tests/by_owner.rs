@@ -11,7 +11,7 @@ use crate::{
 };
 
 #[test]
-fn where_an_operator_runs_it_its_number_is_written_one_member_at_a_time() {
+fn operator_scales_one_member_at_a_time() {
     let grown = ensemble(3).run_by_an_operator().scale(5);
     assert_eq!(words(&grown), ["check", "grow to 4", "grow to 5", "watch"]);
     assert_eq!(grown.verdict, PlanVerdict::Warned, "{:?}", grown.guards);
@@ -22,19 +22,19 @@ fn where_an_operator_runs_it_its_number_is_written_one_member_at_a_time() {
 }
 
 #[test]
-fn from_one_to_three_an_operator_is_told_once() {
+fn one_to_three_is_single_write() {
     assert_eq!(words(&ensemble(1).run_by_an_operator().scale(3)), ["check", "grow to 3", "watch"]);
 }
 
 #[test]
-fn an_operator_is_never_told_fewer_than_three() {
+fn operator_size_below_three_is_blocked() {
     let object = "ZookeeperCluster orders".to_owned();
     let plan = ensemble(3).run_by_an_operator().scale(1);
     assert_eq!(plan.obstacle(), Some(&GuardFact::OwnerSizes { object, least: 3, most: 7, fits: false }));
 }
 
 #[test]
-fn a_vote_that_an_operator_left_behind_is_taken_first() {
+fn orphaned_votes_are_removed_first() {
     // Three members are declared and running, but ZooKeeper still counts five voters.
     let left = || ensemble(5).run_by_an_operator().scaled_beside(3).declaring(3);
     let down = left().scale(3);
@@ -50,7 +50,7 @@ fn a_vote_that_an_operator_left_behind_is_taken_first() {
 }
 
 #[test]
-fn a_member_with_too_little_time_to_leave_its_clients_is_warned_of() {
+fn short_grace_period_warns_on_scale_down() {
     let short = |grace| ensemble(5).run_by_an_operator().with_grace(grace).with_clients(7);
     let field = "spec.pod.terminationGracePeriodSeconds".to_owned();
     let fact = GuardFact::StopsTooSoon { object: "ZookeeperCluster orders".into(), field, seconds: 30 };
@@ -63,7 +63,7 @@ fn a_member_with_too_little_time_to_leave_its_clients_is_warned_of() {
 }
 
 #[test]
-fn members_with_static_lists_are_never_changed_at_the_cost_of_data_or_quorum() {
+fn static_server_lists_block_scaling() {
     let stackable = |members| ensemble(members).run_by_stackable();
     let cases = [
         (stackable(1), 3, StaticList::FromOne),
@@ -80,7 +80,7 @@ fn members_with_static_lists_are_never_changed_at_the_cost_of_data_or_quorum() {
 }
 
 #[test]
-fn a_change_of_size_waits_for_the_operators_record_and_a_restart_does_not() {
+fn missing_record_blocks_scaling_but_not_restart() {
     let trouble = OwnerTrouble::RecordMissing { object: "ZookeeperCluster orders".into() };
     let ensemble = ensemble(3).run_by_an_operator().troubled(trouble.clone());
     assert_eq!(ensemble.scale(5).obstacle(), Some(&GuardFact::OwnerTroubled { trouble }));
@@ -88,7 +88,7 @@ fn a_change_of_size_waits_for_the_operators_record_and_a_restart_does_not() {
 }
 
 #[test]
-fn neither_is_done_while_an_upgrade_runs() {
+fn running_upgrade_blocks_scaling_and_restart() {
     let trouble = OwnerTrouble::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
     let ensemble = ensemble(3).run_by_an_operator().troubled(trouble.clone());
     assert_eq!(ensemble.restart().obstacle(), Some(&GuardFact::OwnerTroubled { trouble: trouble.clone() }));

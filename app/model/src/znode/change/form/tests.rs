@@ -11,7 +11,7 @@ fn wrong(deed: ZnodeDeed, set: impl FnOnce(&mut ZnodeForm)) -> Field {
 }
 
 #[test]
-fn what_is_wrong_names_its_field() {
+fn errors_name_their_field() {
     assert_eq!(wrong(ZnodeDeed::Create, |_| ()), Field::Name);
     assert_eq!(wrong(ZnodeDeed::Create, |form| form.name = "a//b".into()), Field::Name);
     assert_eq!(wrong(ZnodeDeed::Write, |form| form.path = "config".into()), Field::Path);
@@ -26,13 +26,13 @@ fn what_is_wrong_names_its_field() {
 }
 
 #[test]
-fn a_name_may_lead_further_down() {
+fn name_may_be_nested_path() {
     let change = form(|form| form.name = "topics/orders".into()).change(ZnodeDeed::Create, None).unwrap();
     assert_eq!(change.path().as_str(), "/config/topics/orders");
 }
 
 #[test]
-fn lines_end_as_they_ended_before_whatever_a_browser_sends() {
+fn line_endings_are_preserved() {
     let written =
         |lines: &str| match form(|form| (form.data, form.lines) = ("a\r\nb\r\n".into(), lines.into())).change(ZnodeDeed::Write, None) {
             Ok(ZnodeChange::Write { data, .. }) => data.unwrap(),
@@ -42,12 +42,12 @@ fn lines_end_as_they_ended_before_whatever_a_browser_sends() {
 }
 
 #[test]
-fn hexadecimal_digits_are_bytes_with_blanks_or_without() {
+fn hex_input_ignores_whitespace() {
     assert_eq!(Written::Hex.read("00 ff\n0A1b").unwrap(), [0, 255, 10, 27]);
 }
 
 #[test]
-fn an_acl_is_read_as_the_client_of_zookeeper_writes_it() {
+fn acl_accepts_zkcli_notation() {
     let change = form(|form| form.acl = "world:anyone:r,\nsasl:kafka/host:cdrwa".into()).change(ZnodeDeed::Acl, None).unwrap();
     let ZnodeChange::Acl { acl, .. } = change else { panic!("{change:?}") };
     assert_eq!(acl.iter().map(ToString::to_string).collect::<Vec<_>>(), ["world:anyone:r", "sasl:kafka/host:cdrwa"]);

@@ -38,7 +38,7 @@ mod tests {
     }
 
     #[test]
-    fn a_digest_that_was_not_shown_is_kept_and_one_that_nobody_knows_is_refused() {
+    fn unmask_restores_known_digest_and_rejects_unknown() {
         let acl = |text: &str| vec![text.parse::<Acl>().unwrap()];
         assert_eq!(unmasked(&path("/a"), &acl("digest:ann:x:r"), acl("digest:ann:hash:rw")).unwrap(), acl("digest:ann:hash:r"));
         assert!(unmasked(&path("/a"), &acl("digest:bob:x:r"), acl("digest:ann:hash:rw")).is_err());
@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn two_digests_of_one_user_both_survive() {
+    fn unmask_keeps_both_digests_of_one_user() {
         let acl = |entries: &[&str]| entries.iter().map(|entry| entry.parse().unwrap()).collect::<Vec<Acl>>();
         let now = acl(&["digest:ann:old:r", "digest:ann:new:rw"]);
         assert_eq!(unmasked(&path("/a"), &acl(&["digest:ann:x:r", "digest:ann:x:rw"]), now.clone()).unwrap(), now);

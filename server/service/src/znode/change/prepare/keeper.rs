@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn what_zookeeper_keeps_for_itself_is_never_touched() {
+    fn root_and_internal_znodes_are_reserved() {
         let delete = |text: &str| is_reserved(&ZnodeChange::Delete { path: path(text), version: None, below: None });
         assert!(delete("/") && delete("/zookeeper") && delete("/zookeeper/config") && !delete("/zookeeper-operator"));
         let copy = |from: &str, to: &str| is_reserved(&ZnodeChange::Copy { path: path(from), to: path(to) });

@@ -85,7 +85,7 @@ fn walk_tree(
 }
 
 #[test]
-fn large_znodes_are_all_read_and_few_are_held() {
+fn large_znodes_are_read_in_bounded_memory() {
     let everywhere: fn(&ZnodePath) -> usize = |_| 300_000;
     let after_small_ones: fn(&ZnodePath) -> usize = |path| if path.name() > "5" { 900_000 } else { 10 };
     let above_every_limit: fn(&ZnodePath) -> usize = |_| 5 << 20;
@@ -102,14 +102,14 @@ fn large_znodes_are_all_read_and_few_are_held() {
 }
 
 #[test]
-fn members_are_not_asked_for_many_large_siblings_at_once() {
+fn large_siblings_are_read_in_small_batches() {
     let walked = walk(&[3, 500], |path| if path.as_str().starts_with("/2/") { 400_000 } else { 10 }, 3);
     assert_eq!(walked.paths.len(), 1_504);
     assert!(walked.largest_reply <= MAX_REPLY_DATA_BYTES, "{} bytes", walked.largest_reply);
 }
 
 #[test]
-fn a_tree_of_any_shape_is_read_in_full_rounds_and_little_of_it_is_held() {
+fn any_tree_shape_fills_rounds_with_few_slots() {
     for (shape, znodes) in [(&[20_000][..], 20_001), (&[10_000, 1], 20_001), (&[7; 5], 19_608), (&[500, 1, 12, 1], 13_001)] {
         for at_once in [1, 3] {
             let Walked { paths, rounds, most_slots: held, .. } = walk(shape, |_| 0, at_once);
@@ -121,7 +121,7 @@ fn a_tree_of_any_shape_is_read_in_full_rounds_and_little_of_it_is_held() {
 }
 
 #[test]
-fn wide_parents_on_one_path_share_the_memory_for_names() {
+fn wide_ancestors_share_name_budget() {
     // Each of the five levels has 4 MB of names, and continues below its first child.
     let children_of = |path: &ZnodePath| if path.depth() < 5 && path.name().len() <= 1 { 400 } else { 0 };
     let name_of = |index: usize| if index == 0 { "0".to_owned() } else { format!("n{index}{}", "x".repeat(10_000)) };
@@ -133,7 +133,7 @@ fn wide_parents_on_one_path_share_the_memory_for_names() {
 }
 
 #[test]
-fn long_paths_and_many_levels_of_small_znodes_hold_little() {
+fn long_paths_and_deep_trees_use_bounded_memory() {
     let below_long_path = |path: &ZnodePath| [1, 400, 0][path.depth()];
     let long_first = |index: usize| if index == 0 { "x".repeat(30_000) } else { index.to_string() };
     let walked = walk_tree(below_long_path, long_first, |_| 0, 3);

@@ -20,7 +20,7 @@ fn among(nodes: &[Node], change: impl FnOnce(&mut CreateForm)) -> Option<(Field,
 }
 
 #[test]
-fn what_no_node_takes_is_told_at_its_field_with_the_reason_of_every_node() {
+fn placement_error_names_field_and_node_reasons() {
     let nodes = [Node::labelled(&[]), Node::labelled(&[]), tainted()];
     let (field, fault) = among(&nodes, |form| form.node_selector = "disk=ssd".into()).unwrap();
     assert_eq!(field, Field::Pod(PodKey::NodeSelector));
@@ -38,14 +38,14 @@ fn what_no_node_takes_is_told_at_its_field_with_the_reason_of_every_node() {
 }
 
 #[test]
-fn where_nodes_may_be_added_nothing_is_refused_for_those_that_are_there() {
+fn autoscaled_cluster_skips_placement_check() {
     let pool = [Node::labelled(&[("karpenter.sh/nodepool", "default")])];
     assert_eq!(among(&pool, |form| form.node_selector = "disk=ssd".into()), None);
     assert_eq!(among(&pool, |form| form.anti_affinity = "required_hostname".into()), None);
 }
 
 #[test]
-fn every_driver_is_told_and_whose_nodes_nobody_sees_is_told_nothing() {
+fn every_driver_checks_placement_if_nodes_are_visible() {
     for (driver, version) in [("stateful_set", "3.9.4"), ("pravega", "3.8.4"), ("stackable", "3.9.4"), ("open_saola", "3.7.2")] {
         let typed =
             |form: &mut CreateForm| (form.driver, form.version, form.node_selector) = (driver.into(), version.into(), "disk=ssd".into());
@@ -57,7 +57,7 @@ fn every_driver_is_told_and_whose_nodes_nobody_sees_is_told_nothing() {
 }
 
 #[test]
-fn members_that_must_be_apart_need_as_many_places() {
+fn required_anti_affinity_needs_node_per_member() {
     let required = |form: &mut CreateForm| form.anti_affinity = "required_hostname".into();
     let fault = FieldFault::TooFewPlaces { members: 3, places: 2, zones: false };
     assert_eq!(among(&[Node::labelled(&[]), Node::labelled(&[])], required), Some((Field::Pod(PodKey::AntiAffinity), fault)));

@@ -15,7 +15,7 @@ fn refused(change: impl FnOnce(&mut CreateForm)) -> (Field, FieldFault) {
 }
 
 #[test]
-fn a_number_of_members_that_is_none_or_too_small_is_not_sent() {
+fn invalid_member_count_is_rejected() {
     for (typed, fault) in
         [("-1", SizeFault::TooFew), ("0", SizeFault::TooFew), ("three", SizeFault::NotANumber), ("3.0", SizeFault::NotANumber)]
     {
@@ -24,7 +24,7 @@ fn a_number_of_members_that_is_none_or_too_small_is_not_sent() {
 }
 
 #[test]
-fn a_size_without_its_unit_or_with_one_that_kubernetes_does_not_know_is_not_sent() {
+fn size_without_valid_unit_is_rejected() {
     // The package's own form uses 20 to mean 20 Gi, but the platform creates a 20-byte volume, and the pod runs.
     assert_eq!(refused(|f| f.storage = "20".into()), (Field::Storage, FieldFault::TooSmall { least: "64Mi".into() }));
     assert_eq!(refused(|f| f.storage = "20GB".into()), (Field::Storage, FieldFault::NotAQuantity { value: "20GB".into() }));
@@ -34,7 +34,7 @@ fn a_size_without_its_unit_or_with_one_that_kubernetes_does_not_know_is_not_sent
 }
 
 #[test]
-fn nothing_that_is_necessary_may_be_missing() {
+fn empty_required_field_is_rejected() {
     for (empty, field) in [
         ((|f| f.members.clear()) as fn(&mut CreateForm), Field::Members),
         (|f| f.storage.clear(), Field::Storage),
@@ -48,13 +48,13 @@ fn nothing_that_is_necessary_may_be_missing() {
 }
 
 #[test]
-fn a_version_without_an_image_in_the_package_is_not_sent() {
+fn version_without_package_image_is_rejected() {
     // The package renders an empty tag, which the operator replaces with another image's tag.
     assert_eq!(refused(|f| f.version = "3.8.0".into()), (Field::Version, FieldFault::NotOffered { value: "3.8.0".into() }));
 }
 
 #[test]
-fn a_storage_class_that_is_not_there_is_not_sent() {
+fn unknown_storage_class_is_rejected() {
     // The claims would stay pending forever.
     assert_eq!(refused(|f| f.storage_class = "nope".into()), (Field::StorageClass, FieldFault::NotOffered { value: "nope".into() }));
 }
@@ -63,7 +63,7 @@ fn a_storage_class_that_is_not_there_is_not_sent() {
 type Set = fn(&mut CreateForm, String);
 
 #[test]
-fn no_value_reaches_a_template_that_is_more_than_a_value() {
+fn template_injection_is_rejected() {
     const HOLE: &str = "3.7.2\nreplicas: 7";
     let fields: [(Set, Field); 8] = [
         (|f, v| f.version = v, Field::Version),
